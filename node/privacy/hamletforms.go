@@ -2,6 +2,7 @@ package privacy
 
 import (
 	"context"
+	"slices"
 
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
@@ -41,7 +42,29 @@ func (s *Service) futureRecord(form record) []erasures.Target {
 	return []erasures.Target{record{Held: engine.Held{ID: id}, c: c}.target()}
 }
 
-// passOnForm asks the administrators to erase a form and the record that it was entered as. Its person may have no
+// chainOf returns a form, followed by those that it corrects or is corrected by.
+func (s *Service) chainOf(form record) (chain []record, err error) {
+	ids, err := hamletforms.Chain(s.cfg.Unfiltered, s.cfg.Pack(), form.ID)
+	for i := 0; i < len(ids) && err == nil; i++ {
+		form, err = s.get(hamletforms.Collection + "/" + ids[i].String())
+		chain = append(chain, form)
+	}
+	return chain, err
+}
+
+// formTargets returns all that goes with a form: its chain, and the records that other machines may be making of that.
+func (s *Service) formTargets(form record) (targets []erasures.Target, err error) {
+	chain, err := s.chainOf(form)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range chain {
+		targets = append(append(targets, f.target()), s.futureRecord(f)...)
+	}
+	return targets, nil
+}
+
+// passOnForm asks the administrators to erase a form, its chain and their records. Its person may have no
 // page from which to ask.
 func (s *Service) passOnForm(ctx context.Context, by auth.Officer, id string, sees sight) error {
 	form, err := s.get(hamletforms.Collection + "/" + id)
@@ -51,6 +74,17 @@ func (s *Service) passOnForm(ctx context.Context, by auth.Officer, id string, se
 	if !sees(form) {
 		return errNoRecord
 	}
-	// A request lists only those of its records that exist.
-	return s.request(ctx, by, append(hamletforms.EnteredAs(s.cfg.Pack(), form.Held), form.ref()))
+	chain, err := s.chainOf(form)
+	if err != nil {
+		return err
+	}
+	var refs []string // A request lists only those of its records that exist.
+	for _, f := range chain {
+		for _, ref := range append(hamletforms.EnteredAs(s.cfg.Pack(), f.Held), f.ref()) {
+			if !slices.Contains(refs, ref) {
+				refs = append(refs, ref)
+			}
+		}
+	}
+	return s.request(ctx, by, refs)
 }

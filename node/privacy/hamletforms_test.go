@@ -61,6 +61,27 @@ func TestErasingAWaitingFormReachesTheRecordThatAnotherMachineMakesOfIt(t *testi
 	}
 }
 
+func TestErasingAFormReachesItsCorrectionsWhateverNameTheyHave(t *testing.T) {
+	o := newOffice(t)
+	province := o.Province("00001")
+	chain := []string{o.hamletForm(province, name), o.hamletForm(province, "Hờ A Dơ"), o.hamletForm(province, "Hờ A Páo")}
+	for i, ref := range chain[1:] {
+		testkit.Must(province.SaveIn(t.Context(), []engine.Save{{
+			Keeper: "hamletforms", Class: crdt.ClassRecords, Scope: o.cfg.OfficeScope, Changes: []engine.Change{{
+				Collection: hamletforms.Collection, Record: new(o.record(ref).ID),
+				Values: map[string]any{"Sua": o.record(chain[i]).ID.String()},
+			}},
+		}}))
+	}
+	o.Sync(o.box, province)
+	check(t, o.erase("Theo đơn đề nghị", chain[1], chain[2]))
+	for i, ref := range chain {
+		if got := o.record(ref).Values; got["TraLoi"] != nil {
+			t.Errorf("form %d has %v", i, got)
+		}
+	}
+}
+
 func TestAFormAloneCanBePassedOnForErasure(t *testing.T) {
 	o := newOffice(t)
 	form := o.record(o.hamletForm(o.Province("00001"), name))

@@ -158,8 +158,8 @@ func (s *Service) planTargets(ctx context.Context, r record) (PlannedRecord, []e
 	if !r.former {
 		planned, err := s.planRecord(r)
 		targets := []erasures.Target{r.target()}
-		if r.isHamletForm() {
-			targets = append(targets, s.futureRecord(r)...)
+		if r.isHamletForm() && err == nil {
+			targets, err = s.formTargets(r)
 		}
 		return planned, targets, err
 	}

@@ -82,6 +82,7 @@ const (
 	SoleKey        Code = "sole-key"
 	FounderLeads   Code = "founder-leads"
 
+	Emergency        Code = "emergency"
 	HamletDanger     Code = "hamlet-danger"
 	UrgentOverdue    Code = "urgent-overdue"
 	ReportOverdue    Code = "report-overdue"

@@ -25,7 +25,11 @@ var (
 
 // All has every trouble, the most urgent first.
 var All = append([]Trouble{
-	// Package emergencies sends the alarm for it.
+	// Package emergencies sends the alarms for these two.
+	{Code: Emergency, Gravity: Failed, Mender: Officer, Topic: OfUrgentWork,
+		Text: text("có tin khẩn về thiên tai chưa ai xác nhận", "urgent news of a disaster isn’t acknowledged"),
+		Advice: text("Hãy xem báo cáo thiên tai, xác nhận đã nhận tin, và gọi hỏi xã có cần giúp không.",
+			"Read the disaster report, acknowledge it, and call to ask whether the office needs help.")},
 	{Code: HamletDanger, Gravity: Failed, Mender: Officer, Topic: OfUrgentWork,
 		Text:     text("có thôn báo nguy hiểm hoặc thương vong", "a hamlet reports a danger or a casualty"),
 		Detailed: text("{n} thôn báo nguy hiểm hoặc thương vong", "a danger or a casualty is reported (hamlets: {n})"),

@@ -68,6 +68,13 @@ func topicOf(in *form.Input) topic {
 	return t
 }
 
+func topicsOf(f *form.Form) (all []topic) {
+	for _, in := range f.Inputs(nil) {
+		all = append(all, topicOf(in))
+	}
+	return all
+}
+
 // some is the amount of words without a number, such as "vài người" (a few people): more than none, and less than one.
 const some = 0.5
 

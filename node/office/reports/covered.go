@@ -20,6 +20,14 @@ func (d *Desk) CoversCasualties(ctx context.Context, entry crdt.RecordID) (bool,
 		return false, err
 	}
 	all = filter(all, func(r *report) bool { return r.disaster && len(r.parts) > 0 && len(r.own().answers) > 0 })
+	all = filter(all, func(r *report) bool { // A report on livestock must not draw entries away from the right one.
+		asked, failed := d.askedIn(ctx, r)
+		err = cmp.Or(err, failed)
+		return slices.ContainsFunc(asked, topic.isCasualty)
+	})
+	if err != nil {
+		return false, err
+	}
 	for _, r := range slices.Backward(all) {
 		var disasters []damages.Disaster
 		for _, other := range all {

@@ -60,7 +60,11 @@ func (r *report) senders() (all []*part) {
 
 func (d *Desk) disasterToll(ctx context.Context, r *report) (DisasterToll, error) {
 	toll, err := d.toll(ctx, r)
-	out := DisasterToll{ID: r.id, Title: r.title, Toll: toll, Summary: toll.Summary(), Senders: []string{}}
+	if err != nil {
+		return DisasterToll{}, err
+	}
+	asked, err := d.askedIn(ctx, r)
+	out := DisasterToll{ID: r.id, Title: r.title, Toll: toll, Summary: toll.summaryOf(asked...), Senders: []string{}}
 	if !slices.ContainsFunc(r.senders(), func(p *part) bool { return len(p.answers)+len(p.notices()) > 0 }) {
 		out.Summary = noNumbers
 	}
@@ -101,13 +105,17 @@ func (d *Desk) addDisasterState(ctx context.Context, page *ReportPage) error {
 	if d.SaveIn == nil {
 		return nil
 	}
+	asked, err := d.askedIn(ctx, r)
+	if err != nil {
+		return err
+	}
 	rows := [][]string{{"Tổng cộng", state.Summary.VI}}
 	for _, p := range r.senders() {
 		toll, err := d.partToll(ctx, r, p)
 		if err != nil {
 			return err
 		}
-		sender := DisasterPart{Summary: toll.Summary(), AtMS: p.lastNewsMS(), Told: len(p.notices()) > 0}
+		sender := DisasterPart{Summary: toll.summaryOf(asked...), AtMS: p.lastNewsMS(), Told: len(p.notices()) > 0}
 		sender.Mixed = p.latest().ambiguous && !p.latest().recount
 		if sender.Code, sender.Name = p.commune(d.Pack()); sender.AtMS == 0 {
 			sender.Summary = noNumbers
@@ -172,7 +180,11 @@ func (d *Desk) Casualties(ctx context.Context, open []Emergency) (out Casualties
 			shown, out.Disasters = append(shown, r), append(out.Disasters, toll)
 		}
 	}
-	out.Toll, err = d.toll(ctx, shown...)
-	out.Summary = out.Toll.Summary()
+	if out.Toll, err = d.toll(ctx, shown...); err != nil || len(shown) == 0 {
+		out.Summary = out.Toll.Summary()
+		return out, err
+	}
+	asked, err := d.askedIn(ctx, shown...)
+	out.Summary = out.Toll.summaryOf(asked...)
 	return out, err
 }

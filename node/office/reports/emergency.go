@@ -209,7 +209,7 @@ func (m *merged) emergency(done acknowledged) (e Emergency) {
 	}
 	for _, t := range []topic{topicDead, topicMissing} {
 		peak := m.peak(t, alerting[t])
-		n, earlier := now.of(t).text(), peak.text()
+		n, earlier := now.of(t).Text(), peak.Text()
 		if peak.High > now.of(t).High || peak.AtLeast && !m.reportsAny(t) {
 			vi = append(vi, fmt.Sprintf("%s %s (trước đó báo %s)", n.VI, topicNames[t].VI, earlier.VI))
 			en = append(en, fmt.Sprintf("%s %s (earlier %s)", n.EN, topicNames[t].EN, earlier.EN))

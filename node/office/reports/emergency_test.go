@@ -138,3 +138,24 @@ func TestCasualtiesAreFoundInAProvincesOwnForm(t *testing.T) {
 		})
 	}
 }
+
+func TestAFormThatNeverAskedAboutTheDeadClaimsNone(t *testing.T) {
+	const head = "THIỆT HẠI\n!TT|Chỉ tiêu|Đơn vị tính|Số lượng\n|1|Trâu bò chết|con|\n"
+	for sketch, want := range map[string]string{
+		head + "|2|Gia cầm chết|con|":    "the form doesn't ask about the dead or missing",
+		head + "|2|Số người chết|người|": "0 dead",
+	} {
+		t.Run(want, func(t *testing.T) {
+			w, template := newApart(t), must(stock.Bytes(sketch))
+			proposed := must(w.hub.Try(t.Context(), reports.Order{Template: template})).Report.Disaster
+			if proposed != (want == "0 dead") {
+				t.Errorf("it is proposed as a disaster report: %t", proposed)
+			}
+			w.ask(template, true)
+			w.play("a D3=40;0, meet")
+			if got := must(w.hub.Open(t.Context(), w.id, "", 0)).Disaster.Summary.EN; got != want {
+				t.Errorf("the total says %q, want %q", got, want)
+			}
+		})
+	}
+}

@@ -117,8 +117,9 @@ func (d *Desk) templatePage(f *form.Form, cells map[form.Ref]*ReportInput, tying
 	if err != nil {
 		return nil, err
 	}
+	// A list of lost livestock or crops has the same words in its title.
 	named := Report{Title: f.Title, From: f.From, To: f.To,
-		Disaster: strings.Contains(form.Plain(f.Title), "thiet hai")}
+		Disaster: strings.Contains(form.Plain(f.Title), "thiet hai") && slices.ContainsFunc(topicsOf(f), topic.isCasualty)}
 	page := newPage(named, book, cells)
 	page.Tying, page.Doubts, page.Findings = tying, nil, nil
 	if d.Centre {

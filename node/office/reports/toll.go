@@ -55,7 +55,8 @@ func (t Toll) isWorseThan(before Toll) bool {
 	return worse(t.Dead, before.Dead) || worse(t.Missing, before.Missing)
 }
 
-func (h Headcount) text() node.Text {
+// Text writes the number, or its range.
+func (h Headcount) Text() node.Text {
 	low, high := form.FormatNumber(h.Low), form.FormatNumber(h.High)
 	text := node.Text{VI: high, EN: high}
 	if h.IsRange() {
@@ -71,14 +72,37 @@ func (h Headcount) text() node.Text {
 }
 
 // Summary always names the dead and the missing, and the injured if there are any.
-func (t Toll) Summary() ReportText {
+func (t Toll) Summary() ReportText { return t.summaryOf(topicDead, topicMissing) }
+
+// summaryOf names a 0 only for what the forms have asked about.
+func (t Toll) summaryOf(asked ...topic) ReportText {
 	var vi, en []string
 	for _, topic := range []topic{topicDead, topicMissing, topicInjured} {
-		if h := t.of(topic); topic != topicInjured || h.High > 0 {
-			vi, en = append(vi, h.text().VI+" "+topicNames[topic].VI), append(en, h.text().EN+" "+topicNames[topic].EN)
+		if h := t.of(topic); topic.isUrgent() && (h.AtLeast || slices.Contains(asked, topic)) || h.High > 0 {
+			vi, en = append(vi, h.Text().VI+" "+topicNames[topic].VI), append(en, h.Text().EN+" "+topicNames[topic].EN)
 		}
 	}
+	if len(vi) == 0 {
+		return ReportText{VI: "biểu không hỏi số người chết, mất tích", EN: "the form doesn't ask about the dead or missing"}
+	}
 	return ReportText{VI: strings.Join(vi, ", "), EN: strings.Join(en, ", ")}
+}
+
+// askedIn returns what the forms of some reports ask about. One that can't be read may ask about anything.
+func (d *Desk) askedIn(ctx context.Context, all ...*report) (asked []topic, err error) {
+	for _, r := range all {
+		if r.countsHouseholds() || len(r.parts) == 0 {
+			return []topic{topicDead, topicMissing}, nil
+		}
+		f, err := d.form(ctx, r)
+		if isUnreadable(err) {
+			return []topic{topicDead, topicMissing}, nil
+		} else if err != nil {
+			return nil, err
+		}
+		asked = append(asked, topicsOf(f)...)
+	}
+	return asked, nil
 }
 
 // countPeople adds up a form's cells. Only the rows of a list are added, since other cells may count the same people

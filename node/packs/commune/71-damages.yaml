@@ -60,7 +60,8 @@ collections:
       - {id: 20, name: GiaCam, label: {vi: Gia cầm chết, en: Poultry lost}, type: integer, unit: con, policy: review}
       - {id: 30, name: HoTro, label: {vi: Tiền hỗ trợ, en: Relief money}, type: money, policy: review}
       - {id: 31, name: Gao, label: {vi: Gạo hỗ trợ, en: Relief rice}, type: integer, unit: kg, policy: review}
-      - {id: 32, name: GhiChu, label: {vi: Ghi chú, en: Note}, type: text, max: 500, search: true}
+      # It holds the two texts of a hamlet's form, which have at most 4,000 characters each.
+      - {id: 32, name: GhiChu, label: {vi: Ghi chú, en: Note}, type: text, max: 8000, search: true}
       - {id: 33, name: Dot, label: {vi: Đợt thiên tai, en: Disaster}, type: text, max: 500,
          hint: {vi: Chương trình tự ghi, en: The program fills this in}}
     sections:

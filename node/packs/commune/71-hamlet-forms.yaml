@@ -51,8 +51,13 @@ collections:
       - {id: 23, name: DaBaoCao, label: {vi: Đã báo cáo thương vong, en: Casualties reported}, type: bool, from: office}
       - {id: 24, name: KhongThuongVong, label: {vi: Sổ không ghi thương vong, en: Entered without casualties},
          type: bool, from: office}
+      # What the register says of its household's casualties, with no name. Machines that are apart each add an item.
+      - {id: 25, name: SoCuaHo, label: {vi: Thương vong của hộ theo sổ, en: The household's casualties}, type: list,
+         kind: set, from: office}
+      # A digest of those items in all forms of its hamlet, from a machine that has compared their households.
+      - {id: 26, name: DaSoHo, label: {vi: Đã so các hộ, en: Households compared}, type: text, max: 64, from: office}
       - {id: 60, name: TepDinhKem, label: {vi: Ảnh, en: Photos}, type: files, kind: set, kept_by: files}
     sections:
       - label: {vi: Phiếu, en: Form}
         fields: [Thon, Mau, MaQR, VeAi, TraLoi, GhiLuc, NhanLuc, NguyHiem, Chet, MatTich, BiThuong, AnhSeGui, Sua,
-                 XaNhan, BanGhi, TraLai, DaBaoCao, KhongThuongVong]
+                 XaNhan, BanGhi, TraLai, DaBaoCao, KhongThuongVong, SoCuaHo, DaSoHo]

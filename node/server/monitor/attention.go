@@ -37,6 +37,7 @@ type Attention struct {
 	mu        sync.Mutex // guards the rest, and is held while the sources are read
 	reports   *reports.Desk
 	owed      memo.Cache[minutely, []reports.Owed]
+	urgent    memo.Cache[uint64, []reports.Emergency]
 	reached   map[crdt.RecordID]bool // the copies of reports and directives that their offices have signed for
 	ownDays   memo.Cache[uint64, []unusual]
 	staff     memo.Cache[uint64, map[crdt.Scope][]engine.Placed]
@@ -73,7 +74,7 @@ func (a *Attention) Add(ctx context.Context, facts Facts, offices []officestatus
 	sources := []func(context.Context, lists) error{a.addReports}
 	// The centre has no records of the communes, and provinces pass its directives on without acknowledging them.
 	if a.Level == level.Province {
-		sources = append(sources, a.addDirectives, a.addDangers, a.addUrgent, a.addUnusual, a.addAdvice)
+		sources = append(sources, a.addDirectives, a.addEmergencies, a.addDangers, a.addUrgent, a.addUnusual, a.addAdvice)
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -86,6 +87,21 @@ func (a *Attention) Add(ctx context.Context, facts Facts, offices []officestatus
 	for _, o := range l.offices {
 		o.AttentionIncomplete = err != nil
 		officestatus.SortAttention(o.Attention)
+	}
+	return err
+}
+
+// addEmergencies lists the communes whose disaster reports have urgent news that nobody has acknowledged.
+func (a *Attention) addEmergencies(ctx context.Context, l lists) error {
+	all, err := a.urgent.Get(memo.Revision(a.Unfiltered, reports.Collections()...), func() ([]reports.Emergency, error) {
+		return a.reports.Emergencies(ctx)
+	})
+	for _, e := range all {
+		if o := l.offices[a.Pack().Successors.Communes.Successor(e.Commune)]; o != nil {
+			item := officestatus.NewItem(trouble.Emergency, a.Level, e.Commune+"/"+e.Report, "", 0)
+			item.SinceMS = e.SentMS
+			o.Attention = append(o.Attention, item)
+		}
 	}
 	return err
 }

@@ -27,6 +27,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/directives"
 	"github.com/vungxa/vungxa/node/office/overview"
 	"github.com/vungxa/vungxa/node/office/reports"
+	"github.com/vungxa/vungxa/node/office/reports/form"
 	"github.com/vungxa/vungxa/node/office/reports/stock"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
@@ -249,6 +250,21 @@ func TestAReportIsListedFromItsDeadlineUntilItIsAnsweredOrClosed(t *testing.T) {
 	p.want("once it is answered")
 	testkit.Refused(t, "a reminder after the answer", desk.RemindCommune(t.Context(), "Lan", id, testkit.Commune),
 		node.Invalid)
+}
+
+func TestACommuneWithUnacknowledgedDeathsIsListed(t *testing.T) {
+	p, ctx := newAttended(t), t.Context()
+	office := &reports.Desk{Engine: p.box, Pack: p.Pack, Now: p.Now}
+	id := testkit.Must(office.BeginDisasterOf(ctx, "Hoa", "flood", p.Now(), nil))
+	testkit.Check(t, office.Type(ctx, id, testkit.Must(form.Decode("D8=1"))))
+	testkit.Check(t, office.Send(ctx, "Hoa", id, testkit.Must(office.Open(ctx, id, "", 0)).Version, false))
+	p.sync()
+	p.want("after the report", "Urgent news of a disaster isn’t acknowledged")
+
+	province := &reports.Desk{Engine: p.server, Pack: p.Pack, Now: p.Now, SaveIn: p.server.SaveIn}
+	news := testkit.Must(province.Emergencies(ctx))[0]
+	testkit.Check(t, province.Acknowledge(ctx, "Lan", id, news.Commune, news.Answers))
+	p.want("once it is acknowledged")
 }
 
 func TestAReportOrDirectiveIsNotOverdueBeforeItHasReachedTheOffice(t *testing.T) {

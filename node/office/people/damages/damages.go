@@ -51,6 +51,11 @@ type Entry struct {
 	rivals     map[string][]any // the values that machines gave a field while they were apart
 	unassigned bool             // it may belong to another disaster instead
 	tied       bool             // it was typed, and an erasure has stored its household
+
+	// These follow from the head's name, and are worked out once for each change of the entry.
+	name     string // its key
+	order    []byte // by given name
+	accented bool
 }
 
 // valuesOf returns all that the entry says in a field.
@@ -83,7 +88,7 @@ func combine(pack *schema.Pack, entries []Entry) (all []*Household) {
 	})
 	byID, byName, spellings := map[string]*Household{}, map[string][]*Household{}, map[string]string{}
 	for _, e := range entries {
-		id, name := listed.Get(e.Values), names.Key(head.Get(e.Values))
+		id, name := listed.Get(e.Values), e.name
 		place := households.HamletName(pack, pack.Successors.Hamlets.Successor(hamlet.Get(e.Values)))
 		if _, known := pack.CodeLists[schema.HamletList].Item(hamlet.Get(e.Values)); !known {
 			place = cmp.Or(spellings[names.Key(place)], place)
@@ -122,8 +127,7 @@ func (e Entry) isPicked() bool { return listed.Has(e.Values) && !e.tied }
 // certainty ranks how well an entry identifies its household.
 func (e Entry) certainty() (rank int) {
 	v := e.Values
-	accented := names.HasAccents(head.Get(v))
-	for _, holds := range []bool{e.isPicked(), e.tied, !separate.Get(v), hamlet.Has(v), born.Has(v), accented} {
+	for _, holds := range []bool{e.isPicked(), e.tied, !separate.Get(v), hamlet.Has(v), born.Has(v), e.accented} {
 		rank *= 2
 		if holds {
 			rank++

@@ -10,17 +10,18 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/text/collation"
 	"github.com/vungxa/vungxa/node/base/text/names"
 	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
+	"github.com/vungxa/vungxa/node/records/views/derived"
 )
 
 // Records is the part of the engine that the list is read from. It must hide no record.
 type Records interface {
 	EachHeld(*schema.Collection, crdt.Scope, func(engine.Held)) error
+	GetHeld(*schema.Collection, crdt.RecordID) (engine.Held, error)
 	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
 	HeldHeads(crdt.Scope) (map[crdt.LogID]crdt.Head, error)
 	Revision(collection string) uint64
@@ -66,32 +67,36 @@ func Read(ctx context.Context, from Records, pack *schema.Pack, scope crdt.Scope
 	if err != nil {
 		return List{}, err
 	}
-	var records []engine.Held
-	if err := from.EachHeld(c, scope, func(h engine.Held) { records = append(records, h) }); err != nil {
+	register, err := Open(ctx, from, c, scope)
+	if err != nil {
 		return List{}, err
+	}
+	var records []engine.Held
+	for _, id := range derived.InOrder(register.records) {
+		records = append(records, register.records[id].Held)
 	}
 	var list List
 	if list.Version, list.Held, err = versions(records, heads); err != nil {
 		return List{}, err
 	}
 	var entries []Entry
+	byNamed := map[[2]string][]Disaster{}
 	for _, record := range records {
-		possible := disastersOf(record.Values, all)
+		named := [2]string{day.Get(record.Values), disaster.Get(record.Values)}
+		possible, known := byNamed[named]
+		if !known {
+			possible = disastersOf(record.Values, all)
+			byNamed[named] = possible
+		}
 		if len(possible) == 0 && !record.Deleted {
 			list.Strays++
 		}
 		wanted := slices.IndexFunc(possible, func(d Disaster) bool { return d.Wanted })
-		if wanted < 0 {
+		if wanted < 0 || register.records[record.ID].entry == nil {
 			continue
 		}
-		view, err := from.Get(ctx, Collection, record.ID)
-		if node.CodeOf(err) == node.NotFound { // It is deleted, and nobody has edited it meanwhile.
-			continue
-		}
-		if err != nil {
-			return List{}, err
-		}
-		e := entryOf(view)
+		e := *register.records[record.ID].entry
+		e.Values = maps.Clone(e.Values)
 		if e.unassigned = slices.ContainsFunc(possible, func(d Disaster) bool { return !d.Wanted }); e.unassigned {
 			// Settling the household saves these.
 			e.Values[disaster.Name()], e.Values[day.Name()] = possible[wanted].ID, possible[wanted].FirstDay
@@ -108,16 +113,39 @@ func (l List) Find(pack *schema.Pack, values map[string]any) *Household {
 	name := names.Key(head.Get(values))
 	place := households.HamletName(pack, pack.Successors.Hamlets.Successor(hamlet.Get(values)))
 	for _, h := range l.Households {
+		if name == "" || name != h.Entries[0].name {
+			continue
+		}
 		isNear := place == "" || h.Hamlet == "" || names.Same(place, h.Hamlet)
-		if name != "" && name == names.Key(head.Get(h.Values)) && isNear && !(Entry{Values: values}).hasOtherHead(h) {
+		if isNear && !(Entry{Values: values}).hasOtherHead(h) {
 			return h
 		}
 	}
 	return nil
 }
 
+// Of returns the household that has an entry, or nil.
+func (l List) Of(entry crdt.RecordID) *Household {
+	for _, h := range l.Households {
+		if slices.ContainsFunc(h.Entries, func(e Entry) bool { return e.ID == entry }) {
+			return h
+		}
+	}
+	return nil
+}
+
+// With returns the list with a further household, whose entry was just saved.
+func (l List) With(view *engine.View, hamlet string) List {
+	h := &Household{Entries: []Entry{entryOf(view)}, Values: view.Values, Hamlet: hamlet}
+	l.Households = append(slices.Clip(l.Households), h)
+	return l
+}
+
 func entryOf(view *engine.View) Entry {
 	e := Entry{ID: view.ID, Values: maps.Clone(view.Values), Deleted: view.Edited, rivals: map[string][]any{}}
+	name := head.Get(e.Values)
+	e.name, e.accented = names.Key(name), names.HasAccents(name)
+	e.order = collation.Key(name[strings.LastIndex(name, " ")+1:] + " " + name)
 	if picks := view.Cells[listed.Name()].Siblings; len(picks) > 0 {
 		e.tied = picks[0].Officer == engine.CopyAuthor
 	}
@@ -134,12 +162,7 @@ func compareHouseholds(a, b *Household) int {
 		order := bytes.Compare(collation.NumericKey(a.Hamlet), collation.NumericKey(b.Hamlet))
 		return cmp.Or(order, cmp.Compare(a.Hamlet, b.Hamlet))
 	}
-	return bytes.Compare(a.sortKey(), b.sortKey())
-}
-
-func (h *Household) sortKey() []byte {
-	name := head.Get(h.Values)
-	return collation.Key(name[strings.LastIndex(name, " ")+1:] + " " + name)
+	return bytes.Compare(a.Entries[0].order, b.Entries[0].order)
 }
 
 // An entry that names no disaster can belong to one from earlyDays before its first day until longestDays after it.

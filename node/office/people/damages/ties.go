@@ -55,6 +55,7 @@ func (l List) regrouped(
 				for _, f := range c.PersonalFields() {
 					delete(e.Values, f.Name)
 				}
+				e.name, e.accented = "", false
 			}
 			entries = append(entries, e)
 		}
@@ -88,4 +89,25 @@ func Around(ctx context.Context, from Records, pack *schema.Pack, entry crdt.Rec
 		return List{}, err
 	}
 	return Read(ctx, from, pack, view.Scope, []Disaster{{FirstDay: day.Get(view.Values), Wanted: true}})
+}
+
+// Join returns the changes that make some entries one household, whatever names they have. It leaves out those that an
+// officer has told apart. Two machines that join the same entries write the same.
+func Join(entries []*engine.View) (changes []engine.Change) {
+	entries = slices.DeleteFunc(slices.Clone(entries), func(e *engine.View) bool { return separate.Get(e.Values) })
+	if len(entries) < 2 {
+		return nil
+	}
+	slices.SortFunc(entries, func(a, b *engine.View) int { return bytes.Compare(a.ID[:], b.ID[:]) })
+	tie := entries[0].ID.String()
+	if i := slices.IndexFunc(entries, func(e *engine.View) bool { return listed.Has(e.Values) }); i >= 0 {
+		tie = listed.Get(entries[i].Values)
+	}
+	for _, e := range entries {
+		if !listed.Has(e.Values) && !e.Edited { // A deleted one takes no change.
+			values := map[string]any{listed.Name(): tie}
+			changes = append(changes, engine.Change{Collection: Collection, Record: &e.ID, Values: values})
+		}
+	}
+	return changes
 }

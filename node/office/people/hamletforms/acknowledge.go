@@ -6,9 +6,10 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/base/loop"
-	"github.com/vungxa/vungxa/node/base/memo"
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
+	"github.com/vungxa/vungxa/node/records/views/derived"
 	"github.com/vungxa/vungxa/node/storage/attach"
 )
 
@@ -24,8 +25,7 @@ type Acknowledger struct {
 	part.Env
 	HasFile func(attach.Hash) (bool, error)
 
-	open     memo.Cache[uint64, []engine.Placed] // the forms that aren't wholly acknowledged
-	fetching bool                                // some photo is on its way from the province
+	fetching bool // some photo is on its way from the province
 }
 
 // Part returns the loop. The arrival of a photo changes no record, so it looks for those by the clock.
@@ -41,20 +41,26 @@ func (a *Acknowledger) Part() part.Part {
 	}}
 }
 
+// unacknowledged is what is kept of a form until the office holds all of it.
+type unacknowledged struct {
+	Held             int64
+	Announced, Files []string
+}
+
 // Acknowledge notes in each form what this machine holds of it, unless the form says as much already.
 func (a *Acknowledger) Acknowledge(ctx context.Context) error {
-	open, err := a.open.Get(a.Unfiltered.Revision(Collection), func() ([]engine.Placed, error) {
-		return forms.Where(a.Unfiltered, func(form engine.Placed) bool {
-			return forms.Held.Get(form.Values) < holdsAll && !isErased(form.Values)
-		})
+	open, err := tableOf(a.Unfiltered, "unacknowledged hamlet forms", func(f engine.Placed) (unacknowledged, bool) {
+		form := unacknowledged{forms.Held.Get(f.Values), forms.Announced.Get(f.Values), files.Get(f.Values)}
+		return form, form.Held < holdsAll && !isErased(f.Values) && !f.Forged
 	})
 	if err != nil {
 		return err
 	}
 	var changes []engine.Change
 	a.fetching = false
-	for _, form := range open {
-		photos, err := lacking(form.Values, a.HasFile)
+	for _, id := range derived.InOrder(open) {
+		form := fields.Values(forms.Announced.Set(open[id].Announced), files.Set(open[id].Files))
+		photos, err := lacking(form, a.HasFile)
 		if err != nil {
 			return err
 		}
@@ -62,10 +68,10 @@ func (a *Acknowledger) Acknowledge(ctx context.Context) error {
 		if len(photos) > 0 {
 			level = holdsForm
 		}
-		if level > forms.Held.Get(form.Values) {
-			changes = append(changes, forms.Update(form.ID, forms.Held.Set(level)))
+		if level > open[id].Held {
+			changes = append(changes, forms.Update(id, forms.Held.Set(level)))
 		}
-		a.fetching = a.fetching || slices.ContainsFunc(photos, func(p Photo) bool { return p.isIn(form.Values) })
+		a.fetching = a.fetching || slices.ContainsFunc(photos, func(p Photo) bool { return p.isIn(form) })
 	}
 	return forms.Save(ctx, a.Unfiltered, program, changes...)
 }

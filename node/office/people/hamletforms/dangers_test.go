@@ -71,7 +71,7 @@ func TestTheProvinceSeesADangerBeforeTheOfficeAndWithoutNames(t *testing.T) {
 	send("b", forms.Missing.Set(1))
 	send("c", forms.Missing.Set(1), forms.Injured.Set(3))
 	send("d", forms.Danger.Set("landslide"))
-	want := dangerRow{"2 người mất tích, 3 người bị thương, sạt lở", true}
+	want := dangerRow{"1 đến 2 người mất tích, 0 đến 3 người bị thương, sạt lở", true}
 	n.server.wantDangers("while the commune's link is down", want)
 	n.box.wantDangers("while its link is down")
 	n.call(n.box)
@@ -144,7 +144,7 @@ func TestACasualtyComesBackWhenAMistakeInItsEntryIsUndone(t *testing.T) {
 func TestACasualtyWhoseFormIsErasedStaysUntilItIsReturned(t *testing.T) {
 	n := newNetwork(t)
 	id := n.arrived(DamageForm, answering("ChuHo", "Lý A Chứ", "MatTich", "1"), forms.Missing.Set(1))
-	testkit.Check(t, n.box.erase(t.Context(), n.box.caller.Officer, "Theo đơn", []received{{id: id}}))
+	testkit.Check(t, n.box.erase(t.Context(), n.box.caller.Officer, "Theo đơn", []crdt.RecordID{id}))
 	n.wantErased(id, stateWaiting, true)
 	n.server.wantDangers("after the erasure", dangerRow{"1 người mất tích", true})
 	testkit.Check(t, n.box.giveFormBack(id))

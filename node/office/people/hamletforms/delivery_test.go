@@ -36,7 +36,7 @@ var (
 	sentFormID   = forms.IDOf(officeScope, phoneID)
 )
 
-func newPhotoStore(t *testing.T) *attach.Store {
+func newPhotoStore(t testing.TB) *attach.Store {
 	return testkit.Must(attach.OpenStore(t.TempDir(), attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}))
 }
 

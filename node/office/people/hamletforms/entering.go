@@ -6,12 +6,10 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/route"
-	"github.com/vungxa/vungxa/node/office/people/damages"
 	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
@@ -32,8 +30,8 @@ var (
 	errCorrected = node.Errorf(node.Conflict,
 		"Có cán bộ đang sửa phiếu này mà chưa lưu. Hãy để người đó vào sổ, hoặc mở ra xem.",
 		"an officer has unsaved corrections to this form; let that officer enter it, or look at the form")
-	errOddArea = node.Errorf(node.Conflict, "Diện tích có thể ghi nhầm đơn vị. Hãy mở ra xem.",
-		"an area may be in the wrong unit; look at the form")
+	errReplaced = node.Errorf(node.Conflict, "Trưởng thôn đã gửi phiếu sửa thay cho phiếu này. Hãy xem phiếu đó.",
+		"the hamlet has sent a correction in place of this form; look at that")
 	errRecordStands = node.Errorf(node.Conflict, "Phiếu này đã thành một dòng trong sổ. Hãy xóa dòng đó trước.",
 		"this form has become a record; delete that first")
 )
@@ -98,7 +96,10 @@ func (s *Service) enterOne(
 ) (HamletOutcome, error) {
 	s.deciding.Lock()
 	defer s.deciding.Unlock()
-	v := s.visit(ctx, caller)
+	v, err := s.visit(ctx, caller)
+	if err != nil {
+		return HamletOutcome{}, err
+	}
 	f, err := v.openToEnter(in.ID)
 	if err != nil {
 		return HamletOutcome{}, err
@@ -132,8 +133,11 @@ func (s *Service) enterAll(
 ) (HamletOutcomes, error) {
 	s.deciding.Lock()
 	defer s.deciding.Unlock()
-	v := s.visit(context.WithoutCancel(ctx), caller) // A closed tab must not leave half of them.
 	out := HamletOutcomes{Outcomes: []HamletOutcome{}}
+	v, err := s.visit(context.WithoutCancel(ctx), caller) // A closed tab must not leave half of them.
+	if err != nil {
+		return out, err
+	}
 	corrected, err := s.correctedForms()
 	if err != nil {
 		return out, err
@@ -162,6 +166,7 @@ func (v *visit) enterUnread(id, day, house string, corrected map[string]bool) (H
 	if err != nil {
 		return HamletOutcome{}, err
 	}
+	isCorrected := func(id crdt.RecordID) bool { return corrected[id.String()] }
 	switch p, err := v.propose(f, day); {
 	case err != nil:
 		return HamletOutcome{}, err
@@ -171,10 +176,10 @@ func (v *visit) enterUnread(id, day, house string, corrected map[string]bool) (H
 		return HamletOutcome{}, errUnfit
 	case p.listed != "" && p.listed != f.ownID(v.Scope).String():
 		return HamletOutcome{}, errListed
-	case corrected[f.id.String()]:
+	case slices.ContainsFunc(append(v.index.ancestors(f.id), f.id), isCorrected):
 		return HamletOutcome{}, errCorrected
-	case f.form.ID == DamageForm && hasOddArea(f.c, p.values):
-		return HamletOutcome{}, errOddArea
+	case len(p.doubts) > 0:
+		return HamletOutcome{}, p.doubts[0].why
 	default:
 		if house != "" {
 			graded, err := route.ParseValues(f.c, map[string]any{"Nha": house})
@@ -206,25 +211,14 @@ func (s *Service) correctedForms() (map[string]bool, error) {
 	return ids, nil
 }
 
-// plausibleHectares is also the page's limit, above which it warns that an area was probably meant in square metres.
-const plausibleHectares = 30
-
-func hasOddArea(c *schema.Collection, household map[string]any) bool {
-	for _, field := range c.Fields {
-		area, _ := household[field.Name].(schema.Fixed)
-		if field.Type == schema.Decimal && (area < 0 || area.Float() > plausibleHectares) {
-			return true
-		}
-	}
-	return false
-}
-
 func (v *visit) openToEnter(id string) (received, error) {
 	switch f, err := v.open(id); {
 	case err != nil:
 		return f, err
 	case stateOf(f.values) == stateEntered:
 		return f, errEntered
+	case v.index.isReplaced(v.index.rows[f.id]):
+		return f, errReplaced
 	case isErased(f.values):
 		return f, errErased
 	case f.c == nil:
@@ -265,6 +259,12 @@ func (v *visit) enter(f received, change engine.Change, typed map[string]any) (H
 	if err != nil {
 		return HamletOutcome{}, err
 	}
+	// The next form may be another correction of the same one.
+	if r := v.index.rows[f.id]; len(v.index.chain(r)) > 1 {
+		if v.index, err = allForms(v.Unfiltered, v.pack); err != nil {
+			return HamletOutcome{}, err
+		}
+	}
 	out := HamletOutcome{ID: f.id.String(), Register: f.c.ID, Record: record.ID.String()}
 	for _, flag := range f.c.Flags(record.Values) {
 		out.Warnings = append(out.Warnings, flag.Message)
@@ -272,20 +272,18 @@ func (v *visit) enter(f received, change engine.Change, typed map[string]any) (H
 	if f.form.ID != DamageForm {
 		return out, nil
 	}
-	for _, d := range v.disasters { // The next form may be about the same household.
-		entry := damages.Entry{ID: record.ID, Values: record.Values}
-		d.list.Households = append(slices.Clip(d.list.Households),
-			&damages.Household{Entries: []damages.Entry{entry}, Values: record.Values, Hamlet: v.hamletOf(f)})
-	}
 	out.Casualties, out.Day = casualties(record.Values), damageDay.Get(record.Values) // The fields have the same names.
-	if _, undated := time.Parse(time.DateOnly, out.Day); undated != nil {
-		return out, nil
+	home, err := v.lists.on(out.Day)
+	if err != nil {
+		return out, err
 	}
-	d, err := v.disasterOn(out.Day)
-	if err == nil {
-		out.Report = d.report
+	for _, d := range v.lists.read {
+		if d.report == home.report { // The next form may be about the same household.
+			d.list = d.list.With(record, v.hamletOf(f))
+		}
 	}
-	return out, err
+	out.Report = home.report
+	return out, nil
 }
 
 // dropOldValues empties what a record had before it was deleted, since creating it again under its key restores that.
@@ -341,7 +339,10 @@ func (s *Service) decide(
 ) (HamletFormDetails, error) {
 	s.deciding.Lock()
 	defer s.deciding.Unlock()
-	v := s.visit(ctx, caller)
+	v, err := s.visit(ctx, caller)
+	if err != nil {
+		return HamletFormDetails{}, err
+	}
 	f, err := v.open(name)
 	if err != nil {
 		return HamletFormDetails{}, err

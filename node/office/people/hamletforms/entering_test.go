@@ -121,7 +121,7 @@ func wantError(t *testing.T, err, want error) {
 	}
 }
 
-func wantRefusal(t *testing.T, outcome HamletOutcome, want error) {
+func wantRefusal(t testing.TB, outcome HamletOutcome, want error) {
 	t.Helper()
 	if refusal, _ := errors.AsType[*node.Error](want); outcome.Refused == nil || *outcome.Refused != refusal.Message {
 		t.Errorf("got the outcome %+v, want the refusal %v", outcome, want)
@@ -146,7 +146,7 @@ func TestAHouseholdIsEnteredOnItsDayOfReceiptAndGradedByTheOfficer(t *testing.T)
 	paddy, _ := (&schema.Field{Type: schema.Decimal}).Parse("0.3")
 	want := values{
 		"ChuHo": "Lý A Chứ", "Thon": naPong, "Ngay": day, "MatTich": int64(1), "Lua": paddy, "SoTan": true,
-		"GhiChu": "Nhà: Tốc mái; Ở nhờ", "Nha": "3",
+		"GhiChu": "Nhà: Tốc mái; Ở nhờ", "Nha": "3", "Chet": int64(0), "BiThuong": int64(0),
 	}
 	if !maps.Equal(got.Values, want) {
 		t.Errorf("the record has %v, want %v", got.Values, want)

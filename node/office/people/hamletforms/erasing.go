@@ -25,11 +25,7 @@ func PersonalFields() []string {
 }
 
 // erase empties the forms' fields for good, so that no phone can fill them again.
-func (s *Service) erase(ctx context.Context, by auth.Officer, reason string, all []received) error {
-	var ids []crdt.RecordID
-	for _, f := range all {
-		ids = append(ids, f.id)
-	}
+func (s *Service) erase(ctx context.Context, by auth.Officer, reason string, ids []crdt.RecordID) error {
 	if len(ids) == 0 {
 		return nil
 	}
@@ -65,10 +61,14 @@ func EnteredAs(pack *schema.Pack, form engine.Held) (refs []string) {
 }
 
 // settled returns the entered and returned forms that aren't erased, and were received before a day unless that is "".
-func (s *Service) settled(all []received, before string) []received {
-	return slices.DeleteFunc(slices.Clone(all), func(f received) bool {
-		return stateOf(f.values) == stateWaiting || isErased(f.values) || before != "" && s.dayOf(f) >= before
-	})
+// A correction that waits needs the answers and photos of the earlier forms.
+func (s *Service) settled(x index, before string) (ids []crdt.RecordID) {
+	for id, r := range x.rows {
+		if !r.Erased && (before == "" || s.dayAt(r.ReceivedMS) < before) && !slices.ContainsFunc(x.chain(r), x.waits) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
 }
 
 // HamletErasure is an administrator's order.
@@ -93,8 +93,9 @@ func (s *Service) eraseSettled(
 	if err := s.Follow(ctx); err != nil { // The records get their photos first.
 		return HamletErased{}, err
 	}
-	all, err := s.allReceived()
-	if all = s.settled(all, in.Body.Before); len(all) == 0 || err != nil {
+	x, err := allForms(s.Unfiltered, s.Pack())
+	all := s.settled(x, in.Body.Before)
+	if len(all) == 0 || err != nil {
 		return HamletErased{}, err
 	}
 	by := caller.Officer

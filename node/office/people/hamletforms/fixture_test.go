@@ -45,13 +45,13 @@ type machine struct {
 	node   *testkit.Node
 	eraser *erasures.Service
 	caller route.Caller
-	t      *testing.T
+	t      testing.TB
 }
 
 // network is a province, and two machines of the office of baoLam.
 type network struct {
 	*testkit.World
-	t           *testing.T
+	t           testing.TB
 	server      *machine
 	box, laptop *machine
 	delivered   int
@@ -59,6 +59,10 @@ type network struct {
 
 func newNetwork(t *testing.T) *network {
 	t.Parallel()
+	return networkOf(t)
+}
+
+func networkOf(t testing.TB) *network {
 	n := &network{World: testkit.NewWorld(t), t: t}
 	n.server = n.serveProvince(n.Province(baoLam, otherCommune))
 	n.box, n.laptop = n.serve(n.Box(baoLam)), n.serve(n.Laptop(baoLam))

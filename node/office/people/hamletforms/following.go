@@ -3,12 +3,14 @@ package hamletforms
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/loop"
 	"github.com/vungxa/vungxa/node/feature/auth"
+	"github.com/vungxa/vungxa/node/office/people/damages"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
@@ -24,35 +26,115 @@ func (s *Service) followLoop() loop.Loop {
 }
 
 // Follow attaches the photos of entered forms to their records, and erases the forms of erased and restricted records.
+// It reads only the chains in which a form or a record has changed.
 func (s *Service) Follow(ctx context.Context) error {
-	all, err := s.allReceived()
-	if all = slices.DeleteFunc(all, func(f received) bool { return isErased(f.values) }); len(all) == 0 || err != nil {
+	s.following.Lock()
+	defer s.following.Unlock()
+	now := s.Unfiltered.Counters()
+	x, err := allForms(s.Unfiltered, s.Pack())
+	if len(x.rows) == 0 || err != nil {
 		return err
 	}
 	erased, err := s.Erasures.Ordered()
-	var due []received
-	for _, f := range all {
-		if slices.ContainsFunc(f.records(s.Scope), func(id crdt.RecordID) bool { return erased[id] }) {
-			due = append(due, f)
-		} else if stateOf(f.values) == stateEntered && f.c != nil {
-			restricted, failed := s.isRestricted(f)
-			if err = errors.Join(err, failed, s.attachPhotos(ctx, f)); restricted {
-				due = append(due, f)
+	hasChanged := s.changesUntil(now)
+	var due []crdt.RecordID
+	for _, first := range x.firsts() {
+		chain := x.chain(first)
+		if !slices.ContainsFunc(chain, func(r row) bool { return !r.Erased }) {
+			continue
+		}
+		goes := slices.ContainsFunc(chain, func(r row) bool { return erased[r.Record] || erased[r.Own] })
+		if !goes && slices.ContainsFunc(chain, hasChanged) {
+			restricted, failed := s.followChain(ctx, x, chain)
+			goes, err = restricted, errors.Join(err, failed)
+		}
+		for _, r := range chain {
+			if goes && !r.Erased {
+				due = append(due, r.ID)
 			}
-		} else {
-			err = errors.Join(err, s.markIfEntered(ctx, f))
 		}
 	}
-	return errors.Join(err, s.erase(ctx, auth.Officer{ID: program}, followReason, due))
+	if err = errors.Join(err, s.erase(ctx, auth.Officer{ID: program}, followReason, due)); err == nil {
+		s.followed = &now
+	}
+	return err
 }
 
-// markIfEntered marks a form whose record stands: one machine has entered it while another made it wait again.
-func (s *Service) markIfEntered(ctx context.Context, f received) error {
-	own, err := s.record(f, f.ownID(s.Scope).String())
-	if own == nil || err != nil {
+// changesUntil returns a function that reports whether a form or its record may have changed since the last pass.
+func (s *Service) changesUntil(now engine.Counters) func(row) bool {
+	changed, all := map[crdt.RecordID]bool{}, s.followed == nil || s.followed.General != now.General
+	for name := range now.Revisions {
+		isRead := name == Collection || name == damages.Collection || name == "petitions" || fromProvince(name)
+		if !all && isRead {
+			ids, _, known := s.Unfiltered.ChangedSince(name, s.followed.Revisions[name])
+			for _, id := range ids {
+				changed[id] = true
+			}
+			all = !known
+		}
+	}
+	return func(r row) bool { return all || changed[r.ID] || changed[r.Record] || changed[r.Own] }
+}
+
+// followChain reports whether one of the records of a form and its corrections is restricted.
+func (s *Service) followChain(ctx context.Context, x index, chain []row) (restricted bool, err error) {
+	for _, r := range chain {
+		f, failed := s.load(r.ID)
+		if failed != nil || f.c == nil {
+			return false, errors.Join(err, failed)
+		}
+		if r.State != stateEntered {
+			err = errors.Join(err, s.markIfEntered(ctx, x, f))
+			continue
+		}
+		is, failed := s.isRestricted(f)
+		restricted, err = restricted || is, errors.Join(err, failed, s.attachPhotos(ctx, x, f))
+	}
+	if len(chain) > 1 && chain[0].Form == DamageForm {
+		err = errors.Join(err, s.joinEntries(ctx, chain))
+	}
+	return restricted, err
+}
+
+// joinEntries makes one household of the entries of a chain. It has several if machines were apart, or if one of 1.3.0
+// has entered a correction as an ordinary form. The list then asks about their differences.
+func (s *Service) joinEntries(ctx context.Context, chain []row) error {
+	entries := map[crdt.RecordID]*engine.View{}
+	for _, r := range chain {
+		for _, id := range []crdt.RecordID{r.Record, r.Own} {
+			if entry, err := s.Unfiltered.Get(ctx, damages.Collection, id); err == nil {
+				entries[id] = entry
+			} else if node.CodeOf(err) != node.NotFound {
+				return err
+			}
+		}
+	}
+	for some := range slices.Chunk(damages.Join(slices.Collect(maps.Values(entries))), crdt.MaxRecords) {
+		save := engine.Save{Officer: engine.CopyAuthor, Class: crdt.ClassRecords, Changes: some}
+		if _, err := s.Unfiltered.Save(ctx, save); err != nil && !isRefusal(err) { // An unprotected machine may not.
+			return err
+		}
+	}
+	return nil
+}
+
+// markIfEntered marks a form whose record stands: one machine has entered it while another made it wait again. It also
+// marks a waiting form whose correction is entered, so that neither a phone nor a machine of 1.3.0 shows it as waiting.
+func (s *Service) markIfEntered(ctx context.Context, x index, f received) error {
+	r := x.rows[f.id]
+	own, err := s.record(f, r.Own.String())
+	if err != nil {
 		return err
 	}
-	return forms.Save(ctx, s.Unfiltered, program, forms.Update(f.id, forms.Record.Set(own.ID.String())))
+	record, chain := r.Own, x.chain(r)
+	if i := slices.IndexFunc(chain, func(later row) bool {
+		return later.State == stateEntered && slices.Contains(x.ancestors(later.ID), r.ID)
+	}); own == nil && i >= 0 && r.State == stateWaiting {
+		record = chain[i].Record
+	} else if own == nil || r.Erased {
+		return nil
+	}
+	return forms.Save(ctx, s.Unfiltered, program, forms.Update(f.id, forms.Record.Set(record.String())))
 }
 
 // isRestricted also looks at deleted records, since those can be restored.
@@ -73,17 +155,18 @@ func (s *Service) isRestricted(f received) (bool, error) {
 }
 
 // attachPhotos leaves out those that an officer has removed from the record.
-func (s *Service) attachPhotos(ctx context.Context, f received) error {
+func (s *Service) attachPhotos(ctx context.Context, x index, f received) error {
 	field, keepsFiles := f.c.Kept(schema.KeeperFiles)
-	if !keepsFiles || !files.Has(f.values) {
-		return nil
+	line, err := s.lineOf(x, f)
+	if !keepsFiles || len(filesOf(line)) == 0 || err != nil {
+		return err
 	}
 	record, err := s.record(f, forms.Record.Get(f.values))
 	if record == nil || err != nil {
 		return err
 	}
 	attached := fields.List(field.Name).Get(record.Values)
-	lacking := slices.DeleteFunc(slices.Clone(files.Get(f.values)), func(item string) bool {
+	lacking := slices.DeleteFunc(filesOf(line), func(item string) bool {
 		return slices.Contains(attached, item)
 	})
 	if len(lacking) == 0 {

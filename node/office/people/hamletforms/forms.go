@@ -134,7 +134,7 @@ func damageForm(pack *schema.Pack, c *schema.Collection) Form {
 	ask("", 99, "Chet", "MatTich", "BiThuong")
 	house := Field{Name: HouseText, Label: "Nhà bị thế nào?", Type: "text"}
 	if note, ok := c.Field("GhiChu"); ok {
-		house.Max = min(note.Max, longestAnswer) - len([]rune("Nhà: ")) // It is entered there, after these letters.
+		house.Max = min(note.Max, longestAnswer) - len([]rune("Nhà: ; ")) // It is entered there, with these letters.
 	}
 	form.Fields = append(form.Fields, house)
 	ask("Lúa, hoa màu, vật nuôi", 999_999, "Lua", "HoaMau", "Ao", "GiaSuc", "GiaCam")

@@ -11,6 +11,15 @@
 // Only the province creates a form's record, under the ID that the phone has given it. The key of the record that it is
 // entered as follows from that, so two machines that enter one form make one record.
 //
+// # Corrections and casualties
+//
+// A correction is a new form that names an old one of the same hamlet and kind. Unless it is returned, it is decided in
+// place of the old one, has its photos, and is proposed as a change to its record. Such a chain is erased together.
+//
+// The office notes in each entered form its household's casualties, with no name. The office and the province count
+// alike from the forms and these notes. The count is a range while two forms may be about one household, and while a
+// correction with fewer dead waits.
+//
 // # Mistakes and erasures
 //
 // A return can be taken back. Deleting a record leaves its form entered, and an officer can then make the form wait
@@ -29,6 +38,7 @@ import (
 	"github.com/vungxa/vungxa/node/base/loop"
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/storage/attach"
 )
@@ -46,6 +56,9 @@ type Service struct {
 	Unprotected bool
 
 	deciding sync.Mutex // held from reading a form's state until the officer's decision is saved
+
+	following sync.Mutex       // guards followed
+	followed  *engine.Counters // when Follow last began a pass that has succeeded
 }
 
 // Erasures is the part of package erasures that forms need.

@@ -3,6 +3,7 @@ package hamletforms
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -11,7 +12,9 @@ import (
 	"github.com/vungxa/vungxa/node/base/text/fold"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/people/households"
+	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/storage/attach"
 )
@@ -33,18 +36,13 @@ type received struct {
 	c      *schema.Collection // its register; nil if this machine doesn't know that
 }
 
-func (s *Service) allReceived() (all []received, err error) {
-	records, err := forms.List(s.Unfiltered)
-	pack, known := s.Pack(), map[string]received{}
-	for _, r := range records {
-		f, ok := known[forms.Form.Get(r.Values)]
-		if !ok {
-			f = receivedOf(pack, r.ID, r.Values)
-			known[forms.Form.Get(r.Values)] = f
-		}
-		all = append(all, received{r.ID, r.Values, f.form, f.c})
+// load returns errNoForm if this machine lacks the form.
+func (s *Service) load(id crdt.RecordID) (received, error) {
+	record, err := s.Unfiltered.Get(context.Background(), Collection, id)
+	if err != nil {
+		return received{}, orNoForm(err)
 	}
-	return all, err
+	return receivedOf(s.Pack(), id, record.Values), nil
 }
 
 func receivedOf(pack *schema.Pack, id crdt.RecordID, values map[string]any) received {
@@ -56,14 +54,44 @@ func receivedOf(pack *schema.Pack, id crdt.RecordID, values map[string]any) rece
 // visit is one request of an officer.
 type visit struct {
 	*Service
-	ctx       context.Context
-	caller    route.Caller
-	pack      *schema.Pack
-	disasters map[string]*disaster // by the day that they were looked up for
+	ctx    context.Context
+	caller route.Caller
+	pack   *schema.Pack
+	index  index
+	lists  *lists
+	seen   map[[2]string]bool // whether she may see the forms of a kind that were entered as a record
+	twins  map[twin]int       // how many forms wait
 }
 
-func (s *Service) visit(ctx context.Context, caller route.Caller) *visit {
-	return &visit{s, ctx, caller, s.Pack(), map[string]*disaster{}}
+// twin is what the forms about one household or person have in common.
+type twin struct {
+	place
+	form string
+	who  uint32
+}
+
+func (s *Service) visit(ctx context.Context, caller route.Caller) (*visit, error) {
+	desk := &reports.Desk{Engine: s.Unfiltered, Pack: s.Pack, Now: s.Now}
+	x, err := allForms(s.Unfiltered, s.Pack())
+	v := &visit{s, ctx, caller, x.pack, x, newLists(ctx, s.Env, desk), map[[2]string]bool{}, map[twin]int{}}
+	for _, r := range x.rows {
+		if x.waits(r) && r.Who != 0 && r.Form != DangerForm {
+			v.twins[twin{x.placeOf(r), r.Form, r.Who}]++
+		}
+	}
+	return v, err
+}
+
+// sees is [Sees] for a form that isn't read.
+func (v *visit) sees(r row) bool {
+	key := [2]string{r.Form}
+	if r.State == stateEntered && r.Form != DamageForm { // No household is restricted.
+		key[1] = r.Record.String()
+	}
+	if _, known := v.seen[key]; !known {
+		v.seen[key] = Sees(v.ctx, v.caller, v.pack, fields.Values(forms.Form.Set(key[0]), forms.Record.Set(key[1])))
+	}
+	return v.seen[key]
 }
 
 // Sees reports whether an officer who may read records may see a form. She needs the right to its register, and to its
@@ -83,12 +111,8 @@ func (v *visit) open(name string) (received, error) {
 	if err != nil {
 		return received{}, errNoForm
 	}
-	record, err := v.Unfiltered.Get(v.ctx, Collection, id)
-	if err != nil {
-		return received{}, orNoForm(err)
-	}
-	if f := receivedOf(v.pack, id, record.Values); f.isFor(v.ctx, v.caller) {
-		return f, nil
+	if f, err := v.load(id); err != nil || f.isFor(v.ctx, v.caller) {
+		return f, err
 	}
 	return received{}, errNoForm
 }
@@ -105,18 +129,18 @@ type countInput struct {
 }
 
 func (s *Service) count(ctx context.Context, caller route.Caller, in *countInput) (out HamletFormCounts, err error) {
-	all, err := s.allReceived()
+	v, err := s.visit(ctx, caller)
 	if err != nil {
 		return out, err
 	}
 	reads := slices.Contains(s.Pack().Rights(caller.Officer.Roles), schema.Read)
-	for _, f := range all {
-		if reads && stateOf(f.values) == stateWaiting && f.isFor(ctx, caller) {
+	for _, r := range v.index.rows {
+		if reads && v.index.waits(r) && v.sees(r) {
 			out.Waiting++
 		}
 	}
 	address, err := s.PhoneAddress(s.Unfiltered)
-	out.InUse, out.Settled = len(all) > 0 || address != "", len(s.settled(all, in.Before))
+	out.InUse, out.Settled = len(v.index.rows) > 0 || address != "", len(s.settled(v.index, in.Before))
 	return out, err
 }
 
@@ -157,6 +181,11 @@ type HamletForm struct {
 	Photos []string `json:"photos" nullable:"false" doc:"The hashes of those on this machine."`
 	Coming int      `json:"photos_coming,omitempty"`
 
+	Corrects bool          `json:"corrects,omitempty" doc:"It replaces an earlier form."`
+	Replaced bool          `json:"replaced,omitempty" doc:"A correction replaces it."`
+	Twice    bool          `json:"twice,omitempty" doc:"Another form of its hamlet with the same name waits too."`
+	Doubts   []HamletDoubt `json:"doubts,omitempty" doc:"While it waits: what an officer has to check."`
+
 	Listed string `json:"listed,omitempty" doc:"While it waits: a record that is about the same household or person."`
 	Unfit  int    `json:"unfit,omitempty" doc:"While it waits: how many answers the register doesn't take."`
 	Reason string `json:"reason,omitempty" enum:"duplicate,unclear,elsewhere,call" doc:"Of its return, even an overruled one."`
@@ -166,32 +195,50 @@ type HamletForm struct {
 	MayReopen     bool `json:"may_reopen,omitempty" doc:"It can be made to wait again."`
 }
 
+// HamletDoubt is a question about a proposed value.
+type HamletDoubt struct {
+	Field string    `json:"field"`
+	Text  node.Text `json:"text"`
+}
+
 const formsPerPage = 200
 
 func (s *Service) search(
 	ctx context.Context, caller route.Caller, in *struct{ Body HamletFormSearch },
 ) (HamletFormList, error) {
-	v, q := s.visit(ctx, caller), in.Body
-	out := HamletFormList{Forms: []HamletForm{}, Counts: map[string]int{}}
-	all, err := s.allReceived()
+	q, out := in.Body, HamletFormList{Forms: []HamletForm{}, Counts: map[string]int{}}
+	v, err := s.visit(ctx, caller)
 	if err != nil {
 		return out, err
 	}
-	isWanted := func(id crdt.RecordID) bool { return id.String() == q.Record }
-	all = slices.DeleteFunc(all, func(f received) bool {
-		if stateOf(f.values) == stateWaiting && !caller.Records.Sees(ctx, f.form.Collection, nil) {
+	var found []row
+	wanted := idIn(q.Record)
+	for _, r := range v.index.rows {
+		if v.index.waits(r) && !v.sees(r) {
 			out.Unseen++
 		}
-		if q.Record != "" && !slices.ContainsFunc(f.records(s.Scope), isWanted) || !v.hasWords(f, q.Text) ||
-			!f.isFor(ctx, caller) {
-			return true
+		isOther := q.Record != "" && wanted != r.Own && (wanted != r.Record || r.State != stateEntered)
+		if isOther || r.State == stateWaiting && !v.index.waits(r) || !v.sees(r) {
+			continue
 		}
-		out.Counts[stateOf(f.values)]++
-		return q.State != "" && stateOf(f.values) != q.State
-	})
-	slices.SortFunc(all, inListOrder)
-	out.Total, all = len(all), all[min(q.Offset, len(all)):]
-	for _, f := range all[:min(formsPerPage, len(all))] {
+		if q.Text != "" {
+			if f, err := v.load(r.ID); err != nil {
+				return out, err
+			} else if !v.hasWords(f, q.Text) {
+				continue
+			}
+		}
+		if out.Counts[r.State]++; q.State == "" || r.State == q.State {
+			found = append(found, r)
+		}
+	}
+	slices.SortFunc(found, inListOrder)
+	out.Total, found = len(found), found[min(q.Offset, len(found)):]
+	for _, r := range found[:min(formsPerPage, len(found))] {
+		f, err := v.load(r.ID)
+		if err != nil {
+			return out, err
+		}
 		form, err := v.describe(f)
 		if err != nil {
 			return out, err
@@ -201,26 +248,7 @@ func (s *Service) search(
 	return out, nil
 }
 
-// inListOrder has the waiting forms first: dangers and casualties, and then the oldest. Of the others the newest lead.
-func inListOrder(a, b received) int {
-	order := func(f received) (rank int, at int64) {
-		switch at = forms.Received.Get(f.values); {
-		case stateOf(f.values) != stateWaiting:
-			return 2, -at
-		case forms.Danger.Has(f.values) || casualties(f.values) > 0:
-			return 0, at
-		}
-		return 1, at
-	}
-	rankA, atA := order(a)
-	rankB, atB := order(b)
-	return cmp.Or(cmp.Compare(rankA, rankB), cmp.Compare(atA, atB), slices.Compare(a.id[:], b.id[:]))
-}
-
 func (v *visit) hasWords(f received, text string) bool {
-	if text == "" {
-		return true
-	}
 	said := []string{v.hamletOf(f), f.form.Title}
 	for _, a := range answersOf(f.values) {
 		said = append(said, f.present(a).Value)
@@ -241,6 +269,8 @@ type HamletFormDetails struct {
 	WrittenMS int64          `json:"written_ms" doc:"By the phone's clock, which may be wrong."`
 	Answers   []HamletAnswer `json:"answers" nullable:"false"`
 	Values    map[string]any `json:"values" doc:"While it waits: what is proposed for a new record."`
+	Update    map[string]any `json:"update,omitempty" doc:"What is proposed for the listed record. Null empties a field."`
+	Amends    bool           `json:"amends,omitempty" doc:"The listed record was entered from a form that this one corrects."`
 }
 
 // HamletAnswer is an answer, written out in Vietnamese.
@@ -252,7 +282,10 @@ type HamletAnswer struct {
 }
 
 func (s *Service) read(ctx context.Context, caller route.Caller, in *formInput) (HamletFormDetails, error) {
-	v := s.visit(ctx, caller)
+	v, err := s.visit(ctx, caller)
+	if err != nil {
+		return HamletFormDetails{}, err
+	}
 	f, err := v.openToShow(in.ID)
 	if err != nil {
 		return HamletFormDetails{}, err
@@ -287,14 +320,17 @@ func (v *visit) describe(f received) (out HamletFormDetails, err error) {
 			out.House = a.Value
 		}
 	}
-	here, err := v.photosHere(f.values)
+	r := v.index.rows[f.id]
+	out.Corrects, out.Replaced = len(v.index.ancestors(f.id)) > 0, v.index.isReplaced(r)
+	out.Twice = v.index.waits(r) && v.twins[twin{v.index.placeOf(r), r.Form, r.Who}] > 1
+	here, coming, err := v.photosOf(f)
 	if err != nil {
 		return out, err
 	}
 	for _, hash := range here {
 		out.Photos = append(out.Photos, hash.String())
 	}
-	out.Coming = max(0, len(forms.Announced.Get(f.values))-len(here))
+	out.Coming = coming
 	switch out.State {
 	case stateReturned:
 		out.MayReopen = true
@@ -312,7 +348,7 @@ func (v *visit) describeEntered(f received, out *HamletFormDetails) error {
 		return err
 	}
 	own, err := v.record(f, f.ownID(v.Scope).String())
-	out.RecordDeleted, out.MayReopen = record == nil, own == nil
+	out.RecordDeleted, out.MayReopen = record == nil, own == nil && !v.index.replaced[f.id]
 	return err
 }
 
@@ -321,13 +357,26 @@ func (v *visit) describeWaiting(f received, out *HamletFormDetails) error {
 	for _, i := range p.unfit {
 		out.Answers[i].Unfit = true
 	}
-	for name, value := range p.values {
-		if field, _ := f.c.Field(name); field.KeptBy == "" {
-			out.Values[name] = field.Present(value)
+	for _, d := range p.doubts {
+		if question, ok := errors.AsType[*node.Error](d.why); ok {
+			out.Doubts = append(out.Doubts, HamletDoubt{d.field, question.Message})
 		}
 	}
-	out.Listed, out.Unfit = p.listed, len(p.unfit)
+	out.Values, out.Update = f.shown(p.values), f.shown(p.update)
+	out.Listed, out.Amends, out.Unfit = p.listed, p.amends, len(p.unfit)
 	return err
+}
+
+func (f received) shown(values map[string]any) map[string]any {
+	out := map[string]any{}
+	for name, value := range values {
+		if field, _ := f.c.Field(name); field.KeptBy == "" {
+			if out[name] = value; value != nil {
+				out[name] = field.Present(value)
+			}
+		}
+	}
+	return out
 }
 
 // record returns a record of a form's register, or nil if it is deleted or unknown.
@@ -376,25 +425,34 @@ func (f received) summary() string {
 		switch q, _ := f.question(a.Name); {
 		case a.Name == HouseText || a.Name == DangerText:
 			parts = slices.Insert(parts, 0, a.Value)
-		case a.Name != f.form.NameField && q.Casualty == "":
+		case a.Name != f.form.NameField && q.Casualty == "" && a.Name != damageDay.Name():
 			parts = append(parts, f.present(a).Label+": "+f.present(a).Value)
 		}
 	}
 	return strings.Join(parts, "; ")
 }
 
-// photosHere returns those of a form's photos whose content is on this machine.
-func (s *Service) photosHere(form map[string]any) (here []attach.Hash, err error) {
-	for _, item := range files.Get(form) {
+// photosOf returns those of a form's own and inherited photos that are on this machine, and how many more will come.
+func (v *visit) photosOf(f received) (here []attach.Hash, coming int, err error) {
+	line, err := v.lineOf(v.index, f)
+	if err != nil {
+		return nil, 0, err
+	}
+	for _, item := range filesOf(line) {
 		file, err := schema.ParseFile(item)
 		if err != nil {
-			return nil, err
+			return nil, 0, err
 		}
-		if has, err := s.Photos.Has(file.Hash); err != nil {
-			return nil, err
-		} else if has {
+		if has, err := v.Photos.Has(file.Hash); err != nil {
+			return nil, 0, err
+		} else if has && !slices.Contains(here, file.Hash) {
 			here = append(here, file.Hash)
 		}
 	}
-	return here, nil
+	var expected []string
+	for _, form := range line {
+		expected = append(expected, forms.Announced.Get(form.values)...)
+	}
+	slices.Sort(expected)
+	return here, max(0, len(slices.Compact(expected))-len(here)), nil
 }

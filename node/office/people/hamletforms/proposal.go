@@ -5,11 +5,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
-	"github.com/vungxa/vungxa/node/office/people/damages"
-	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
@@ -22,20 +21,49 @@ const (
 	damageDisaster fields.Text = "Dot"
 	damageNote     fields.Text = "GhiChu"
 	petitionText   fields.Text = "NoiDung"
-
-	// disasterDays is how long after its first day a disaster is still proposed.
-	disasterDays = 30
 )
 
 // proposal is a new record as a form describes it.
 type proposal struct {
 	values map[string]any
-	unfit  []int  // the answers that aren't among the values
-	listed string // the ID of a record about the same household or person
+	unfit  []int // the answers that aren't among the values
+	doubts []doubt
+
+	listed string         // the ID of a record about the same household or person
+	update map[string]any // what the form changes in that
+	amends bool           // that was entered from the form's chain
+}
+
+// doubt is why an officer has to look at a field.
+type doubt struct {
+	field string
+	why   error
 }
 
 // propose takes the day of a disaster, or "" to find one.
-func (v *visit) propose(f received, day string) (p proposal, err error) {
+func (v *visit) propose(f received, day string) (proposal, error) {
+	p, err := v.proposeNew(f, day)
+	if err != nil || f.c == nil || isErased(f.values) {
+		return p, err
+	}
+	p.doubts = append(p.doubts, f.doubtsAbout(p.values)...)
+	var earlier proposal
+	listed, from, err := v.correctedRecord(f)
+	if p.amends = listed != nil; p.amends && err == nil && !isErased(from.values) {
+		earlier, err = v.proposeNew(from, day)
+	} else if !p.amends && err == nil {
+		listed, err = v.record(f, p.listed)
+	}
+	var before map[string]any
+	if listed != nil && err == nil {
+		before = listed.Values
+		f.proposeUpdate(&p, listed, earlier.values)
+	}
+	p.doubts = append(v.doubtsAboutCasualties(f, before), p.doubts...)
+	return p, err
+}
+
+func (v *visit) proposeNew(f received, day string) (p proposal, err error) {
 	p.values = map[string]any{}
 	for i, a := range answersOf(f.values) {
 		if !f.take(a, p.values) {
@@ -103,6 +131,9 @@ func (f received) take(a answer, values map[string]any) bool {
 		given = earlier.(string) + "; " + given.(string)
 	}
 	field, _ := f.c.Field(name)
+	if text, isText := given.(string); isText && field.Type == schema.Text { // He may have pasted several lines.
+		given = strings.ReplaceAll(text, "\n", " ")
+	}
 	value, fault := f.c.Parse(field, given)
 	if fault == nil && value != nil {
 		values[name] = value
@@ -110,12 +141,23 @@ func (f received) take(a answer, values map[string]any) bool {
 	return fault == nil
 }
 
-func (v *visit) proposeDamage(f received, day string, p *proposal) error {
-	d, err := v.disasterOn(cmp.Or(day, v.dayOf(f)))
+func (v *visit) proposeDamage(f received, given string, p *proposal) error {
+	if answered(p.values) > 0 { // The page of 1.3.0 showed a 0 under the other two, and didn't send it.
+		for _, field := range casualtyFields {
+			p.values[field.Name()] = field.Get(p.values)
+		}
+	}
+	day, question, err := v.dayFor(f, damageDay.Get(p.values), given)
+	if err != nil {
+		return err
+	} else if question != nil {
+		p.doubts = append(p.doubts, doubt{damageDay.Name(), question})
+	}
+	d, err := v.lists.on(day)
 	if err != nil {
 		return err
 	}
-	p.values[damageDay.Name()] = cmp.Or(day, d.FirstDay, v.dayOf(f))
+	p.values[damageDay.Name()] = cmp.Or(given, d.FirstDay, day)
 	if d.FirstDay == damageDay.Get(p.values) {
 		p.values[damageDisaster.Name()] = d.ID
 	}
@@ -125,44 +167,53 @@ func (v *visit) proposeDamage(f received, day string, p *proposal) error {
 	return nil
 }
 
-// dayOf returns the day on which the province has received a form.
-func (s *Service) dayOf(f received) string {
-	return time.UnixMilli(forms.Received.Get(f.values)).In(s.Pack().Zone()).Format(time.DateOnly)
-}
+// These are also the page's limits, beyond which a number was probably meant in another unit.
+const plausibleHectares, leastDong = 30, 10_000
 
-// disaster is the open report that a day belongs to. Without one it has only the households entered in the last weeks.
-type disaster struct {
-	damages.Disaster
-	report string
-	list   damages.List
-}
+// The pack's figures and checks have the same patterns.
+var (
+	phoneNumber    = lazyregexp.New(`^[(]?[+0]([ .()-]*[0-9]){9,14}$`)
+	identityNumber = lazyregexp.New(`^(([ .]?[0-9]){12}|[A-Za-z][0-9]{7,8})$`)
+)
 
-func (v *visit) disasterOn(day string) (*disaster, error) {
-	if d := v.disasters[day]; d != nil {
-		return d, nil
+var (
+	errOddArea = node.Errorf(node.Conflict, "Diện tích có thể ghi nhầm đơn vị. Hãy xem lại.",
+		"an area may be in the wrong unit; check it")
+	errOddAmount = node.Errorf(node.Conflict, "Số tiền quá nhỏ, có thể ghi theo nghìn hoặc triệu đồng. Hãy xem lại.",
+		"an amount is so small that it may be in thousands or millions; check it")
+	errOddPhone = node.Errorf(node.Conflict, "Số điện thoại sai dạng. Hãy xem lại.",
+		"a telephone number is malformed; check it")
+	errOddIdentity = node.Errorf(node.Conflict, "Số định danh không đủ 12 chữ số. Hãy xem lại.",
+		"an identity number doesn't have 12 digits; check it")
+)
+
+// doubtsAbout returns the questions that the register has about a form's values, since nobody may have read them.
+func (f received) doubtsAbout(values map[string]any) (all []doubt) {
+	for _, field := range f.c.Fields {
+		area, _ := values[field.Name].(schema.Fixed)
+		if n := fields.Number(field.Name).Get(values); field.IsMoney() && n != 0 && n < leastDong {
+			all = append(all, doubt{field.Name, errOddAmount})
+		} else if f.form.ID == DamageForm && (area < 0 || area.Float() > plausibleHectares) {
+			all = append(all, doubt{field.Name, errOddArea})
+		}
 	}
-	date, err := time.Parse(time.DateOnly, day)
-	if err != nil {
-		return nil, err
+	people := f.c.Privacy.People
+	if f.c.Person != nil {
+		people = append([]schema.PersonFields{*f.c.Person}, people...)
 	}
-	desk, earliest := reports.Desk{Engine: v.Unfiltered, Pack: v.Pack, Now: v.Now}, date.AddDate(0, 0, -disasterDays)
-	open, err := desk.List()
-	if err != nil {
-		return nil, err
+	for _, person := range people {
+		if text := fields.Text(person.Phone).Get(values); text != "" && !phoneNumber.MatchString(text) {
+			all = append(all, doubt{person.Phone, errOddPhone})
+		}
+		if text := fields.Text(person.Number).Get(values); text != "" && !identityNumber.MatchString(text) {
+			all = append(all, doubt{person.Number, errOddIdentity})
+		}
 	}
-	open = slices.DeleteFunc(open, func(r reports.Report) bool {
-		return r.BeganMS == 0 || r.Closed || r.From > day || r.From < earliest.Format(time.DateOnly)
-	})
-	d := &disaster{}
-	if len(open) == 0 {
-		recent := []damages.Disaster{{FirstDay: earliest.AddDate(0, 0, 1).Format(time.DateOnly), Wanted: true}}
-		d.list, err = damages.Read(v.ctx, v.Unfiltered, v.pack, v.Scope, recent)
-	} else {
-		d.report = slices.MaxFunc(open, func(a, b reports.Report) int { return cmp.Compare(a.BeganMS, b.BeganMS) }).ID
-		d.list, d.Disaster, err = desk.Households(v.ctx, d.report)
+	for _, flag := range f.c.Flags(values) {
+		// The save fills in further fields, which may be all that a check misses.
+		if len(flag.Fields) > 0 && !slices.ContainsFunc(flag.Fields, func(name string) bool { return values[name] == nil }) {
+			all = append(all, doubt{flag.Fields[0], &node.Error{Code: node.Conflict, Message: flag.Message}})
+		}
 	}
-	if err == nil {
-		v.disasters[day] = d
-	}
-	return d, err
+	return all
 }

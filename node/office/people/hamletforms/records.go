@@ -45,6 +45,8 @@ var forms = fields.Declare[struct {
 	Returned fields.Text   `field:"TraLai"`          // a key of reasons
 	Reported fields.Flag   `field:"DaBaoCao"`        // a disaster report covers its casualties
 	Unharmed fields.Flag   `field:"KhongThuongVong"` // its record has no casualties now, or is deleted
+	Notes    fields.List   `field:"SoCuaHo"`         // of [note.item]
+	Compared fields.Text   `field:"DaSoHo"`          // a [digest]
 }](Collection, keeper)
 
 // files is the field of a form's photos, as [schema.File] items.
@@ -74,6 +76,19 @@ func isErased(form map[string]any) bool { return !forms.Answers.Has(form) }
 // casualties returns how many people a form reports as dead, missing or injured.
 func casualties(form map[string]any) int64 {
 	return forms.Dead.Get(form) + forms.Missing.Get(form) + forms.Injured.Get(form)
+}
+
+// casualtyFields are in the order of a [toll].
+var casualtyFields = []fields.Number{forms.Dead, forms.Missing, forms.Injured}
+
+// answered returns how many of the three numbers a form has. One that 1.3.0 has stored has only those above 0.
+func answered(form map[string]any) (n int) {
+	for _, field := range casualtyFields {
+		if field.Has(form) {
+			n++
+		}
+	}
+	return n
 }
 
 // reasons are why a form can be returned. They are fixed, so that nothing about citizens travels down to a phone.

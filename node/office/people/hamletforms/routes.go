@@ -28,6 +28,9 @@ func (s *Service) Routes() []route.Route {
 
 func (s *Service) formRoutes() []route.Route {
 	const one = "/hamlet-forms/{id}"
+	together := route.Post("/hamlet-forms/entries", schema.Write, "enter-hamlet-forms",
+		"Enter forms as they are proposed. One that needs a look is refused, and the others are saved.")
+	together.Slow = true
 	return route.Group(route.TagWork, route.Office,
 		route.New(route.Get("/hamlet-forms", route.Anyone, "count-hamlet-forms",
 			"How many forms from hamlets wait for the officer. It names nobody."), s.count),
@@ -40,8 +43,7 @@ func (s *Service) formRoutes() []route.Route {
 			With(route.Policy{Access: access.Download}), s.photo),
 		route.New(route.Post(one+"/entry", schema.Write, "enter-hamlet-form",
 			"Enter a form that the officer has read, as a new record or into an existing one."), s.enterOne),
-		route.New(route.Post("/hamlet-forms/entries", schema.Write, "enter-hamlet-forms",
-			"Enter forms as they are proposed. One that needs a look is refused, and the others are saved."), s.enterAll),
+		route.New(together, s.enterAll),
 		route.New(route.Post(one+"/return", schema.Write, "return-hamlet-form",
 			"Return a form to its hamlet with a fixed reason."), s.giveBack),
 		route.New(route.Post(one+"/reopening", schema.Write, "reopen-hamlet-form",
@@ -66,11 +68,15 @@ type photoOutput struct {
 
 // photo serves whatever a phone has sent as a JPEG that belongs to no origin.
 func (s *Service) photo(ctx context.Context, caller route.Caller, in *photoInput) (*photoOutput, error) {
-	f, err := s.visit(ctx, caller).openToShow(in.ID)
+	v, err := s.visit(ctx, caller)
 	if err != nil {
 		return nil, err
 	}
-	here, err := s.photosHere(f.values)
+	f, err := v.openToShow(in.ID)
+	if err != nil {
+		return nil, err
+	}
+	here, _, err := v.photosOf(f)
 	i := slices.IndexFunc(here, func(h attach.Hash) bool { return h.String() == in.Hash })
 	if err != nil || i < 0 {
 		return nil, orNoForm(err)

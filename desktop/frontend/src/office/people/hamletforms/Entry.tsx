@@ -10,7 +10,7 @@ import { useKeptDraft } from '../../../base/drafts/useKeptDraft'
 import { dotted } from '../../../base/format/text'
 import { useWords } from '../../../base/i18n'
 import { completeDraft, openDraft, readChanges, typeIn, type Draft } from '../../../base/schema/draft'
-import { layout, listOf, textIn } from '../../../base/schema/fields'
+import { layout, listOf } from '../../../base/schema/fields'
 import { Form } from '../../../base/ui/Form'
 import { Table, type Column } from '../../../base/ui/Table'
 import { FieldInput, inputId } from '../../../feature/fields/FieldInput'
@@ -44,17 +44,10 @@ const receipt = 'NgayTiepNhan'
 /** The program fills these in. */
 const unasked = ['Dot', 'HoKhac', 'MaPhanAnh', receipt, 'Kenh']
 
-/** What a form changes in a listed record. That keeps its name, its disaster, its receipt and its own note. */
-function updateOf(collection: Collection, proposed: Values, listed: Rec): Values {
-  const moments = collection.fields.filter(({ type }) => type === 'datetime').map(({ name }) => name)
-  const kept = [collection.title, 'Ngay', 'Dot', ...moments]
-  const values = Object.fromEntries(Object.entries(proposed).filter(([name]) => !kept.includes(name)))
-  const [earlier, note] = [textIn(listed.values, 'GhiChu'), textIn(proposed, 'GhiChu')]
-  return earlier && note ? { ...values, GhiChu: earlier.includes(note) ? earlier : `${earlier}; ${note}` } : values
-}
+const casualties = ['Chet', 'MatTich', 'BiThuong']
 
 export function Entry({ form, schema, collection, actions, onEntered, close, children }: Props) {
-  const { t } = useWords(hamletFormsTexts, recordTexts)
+  const { t, label } = useWords(hamletFormsTexts, recordTexts)
   const api = useApi(hamletFormsCalls)
   const now = useNow()
   const look = useSecondLook()
@@ -69,6 +62,8 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
   })
   // She updates the version that she has compared, so that a colleague's later change isn't overwritten unseen.
   const [way, setWay] = useState<Rec | 'another' | null>(null)
+  // A correction names its record, so she isn't asked.
+  if (form.amends && way === null && listed.data && !listed.isFetching) setWay(listed.data)
   const into = way === 'another' ? null : way
   const undecided = Boolean(form.listed) && way === null
   const [typed, setTyped, kept] = useKeptDraft<Draft>(
@@ -84,7 +79,12 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
   const [whole, setWhole] = useState(Boolean(form.unfit))
   const [wrong, setWrong] = useState<Record<string, string>>({})
   const opened = { ...openDraft(collection, into), ...(into ? {} : typeIn(collection, proposed)) }
-  const draft = { ...opened, ...(into && typeIn(collection, updateOf(collection, proposed, into))), ...typed }
+  const update = (into ? (form.update ?? {}) : {}) as Values
+  const draft = { ...opened, ...typeIn(collection, update), ...typed }
+  // She has answered a question by typing into its field, and an update asks only about what it changes.
+  const questions = (form.doubts ?? []).filter(
+    ({ field }) => !(field in typed) && (!into || field in update || casualties.includes(field)),
+  )
   const enter = useWrite([], async (values: Values) => {
     const namesake = way === 'another' && form.form === 'damage' && { HoKhac: true }
     const body = into ? { values, into: into.id, version: into.version } : { values: { ...values, ...namesake } }
@@ -105,13 +105,18 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
     if (Object.keys(complaints).length > 0) return
     const doubts = form.house && !draft.Nha ? [{ key: 'Nha', input: inputId('Nha'), says: t('inbound.noGrade') }] : []
     const odd = form.form === 'damage' ? unitDoubts(into ? values : { ...proposed, ...values }) : []
-    void look.passes(() => [...doubts, ...odd]).then((passes) => passes && enter.mutate(values))
+    const asks = questions
+      .filter(({ field }) => !odd.some(({ input }) => input === field))
+      .map(({ field, text }) => ({ key: `${field} ${text.en}`, input: inputId(field), says: label(text) }))
+    void look.passes(() => [...asks, ...doubts, ...odd]).then((passes) => passes && enter.mutate(values))
   }
   const errors = { ...(enter.error && placeErrors(collection, asProblem(enter.error)).fields), ...wrong }
   const isAsked = ({ name, required }: Field) =>
     whole ||
     required ||
     name in proposed ||
+    name in update ||
+    (casualties.includes(name) && form.doubts?.some(({ field }) => casualties.includes(field))) ||
     name in typed ||
     name in errors ||
     (name === 'Nha' && form.form === 'damage')
@@ -133,7 +138,7 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
     >
       <div className={css.halves}>
         <div className={css.stack}>
-          {form.listed && (
+          {form.listed && !form.amends && (
             <Radio.Group
               label={t('inbound.which')}
               value={undecided ? '' : into ? 'into' : 'another'}

@@ -56,7 +56,7 @@ export function HamletFormDialog({ id, close, onEntered }: Props) {
     </>
   )
   const content = (form: HamletFormDetails) =>
-    writes && form.state === 'waiting' && !form.erased && schema && collection ? (
+    writes && form.state === 'waiting' && !form.erased && !form.replaced && schema && collection ? (
       <Entry
         {...{ form, schema, collection, close }}
         actions={actions(form)}
@@ -67,6 +67,7 @@ export function HamletFormDialog({ id, close, onEntered }: Props) {
     ) : (
       <>
         <Note tone="plain" title={t(`inbound.state.${form.state}`)}>
+          {form.state === 'waiting' && form.replaced && t('inbound.replaced')}
           {form.state === 'returned' && form.reason && t(`inbound.reason.${form.reason}`)}
           {form.record && form.record_deleted && t('inbound.recordDeleted')}
           {form.record && !form.record_deleted && (

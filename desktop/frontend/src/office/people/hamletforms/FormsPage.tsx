@@ -117,7 +117,7 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
   const titled = plain.map((form) => ({ id: form.id, title: nameOf(form, t) }))
   const ticks = useSelection(titled, { selected, select }, Infinity)
   const step = (form: HamletForm) => {
-    const needsLook = isCorrected(form) || form.listed || form.unfit || form.erased || !form.register
+    const needsLook = isCorrected(form) || form.listed || form.unfit || form.doubts || form.erased || !form.register
     // The second half of a double click would hit the row that has moved up.
     const press = ({ detail }: { detail: number }) => {
       if (detail > 1 || enter.isPending) return

@@ -21,16 +21,20 @@ export const alarmsOf = (form: HamletForm, t: T) => [
 ]
 
 export function Summary({ form }: { form: HamletForm }) {
-  const { t } = useWords(hamletFormsTexts)
+  const { t, label } = useWords(hamletFormsTexts)
   const { photos, photos_coming: coming, listed, unfit, reason, state } = form
   const why = reason && t(`inbound.reason.${reason}`)
   const notes = dotted(
+    form.corrects && t('inbound.corrects'),
+    form.replaced && t('inbound.replaced'),
     photos.length > 0 && t('inbound.photos', { n: photos.length }),
     coming && t('inbound.coming'),
     state === 'returned' && why,
   )
   const doubts = dotted(
     listed && t(form.form === 'damage' ? 'inbound.listedHousehold' : 'inbound.listed'),
+    form.twice && t('inbound.twice'),
+    ...(form.doubts ?? []).map(({ text }) => label(text)),
     unfit && t('inbound.unfit'),
     state === 'entered' && why && t('inbound.overruled', { why }),
     form.record_deleted && t('inbound.recordDeleted'),

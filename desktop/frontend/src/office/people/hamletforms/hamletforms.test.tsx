@@ -150,7 +150,8 @@ it.each([
 ])('compares a listed household, and enters it only after a choice: $way', async ({ way, body }) => {
   const values = { ChuHo: 'Sơn', Ngay: '2026-07-20', GiaSuc: 1, GhiChu: 'Đã thăm' }
   const record = answer({ ...boat(), id: 'old', version: 'seen', values })
-  const api = await list([form('Son', { listed: 'old', values: proposed })], { record })
+  const update = { GiaSuc: 2, GhiChu: `Đã thăm; ${proposed.GhiChu}` }
+  const api = await list([form('Son', { listed: 'old', values: proposed, update })], { record })
   await press('So sánh')
   expect((await screen.findByRole('row', { name: /^Gia súc/ })).textContent).toBe('Gia súc12')
   await submit('Vào sổ')
@@ -160,6 +161,23 @@ it.each([
   await submit('Vào sổ')
   await waitFor(() => expect(api.enterHamletForm).toHaveBeenCalled())
   expect(api.enterHamletForm).toHaveBeenCalledExactlyOnceWith('Son', body)
+})
+
+it('asks about a correction’s doubt before it changes its record, and empties what the head has removed', async () => {
+  const values = { ChuHo: 'Sơn', Ngay: '2026-07-20', GiaSuc: 1, Lua: 2 }
+  const record = answer({ ...boat(), id: 'old', version: 'seen', values })
+  const update = { GiaSuc: 2, Lua: null }
+  const doubts = [{ field: 'GiaSuc', text: named('Hãy hỏi lại.') }]
+  const api = await list([form('Sơn', { listed: 'old', amends: true, corrects: true, update, doubts })], { record })
+  await press('So sánh')
+  await screen.findByLabelText('Gia súc')
+  await submit('Vào sổ')
+  await within(screen.getByRole('dialog')).findByText('Hãy hỏi lại.')
+  expect(api.enterHamletForm).not.toHaveBeenCalled()
+  await submit('Vào sổ')
+  await waitFor(() =>
+    expect(api.enterHamletForm).toHaveBeenCalledWith('Sơn', { values: update, into: 'old', version: 'seen' }),
+  )
 })
 
 it('keeps the corrections when the node refuses them', async () => {

@@ -8,7 +8,6 @@ import { Alert } from '../../../base/ui/alerts'
 import { Link } from '../../../base/ui/router'
 import { useAtCentre } from '../../../feature/network/level'
 import { reportsPaths } from '../../../office/reports/paths'
-import { useOwnDisasters } from '../../../office/reports/queries'
 import { watchPaths } from '../../monitor/paths'
 import { emergenciesCalls } from './calls'
 import { emergenciesTexts } from './texts'
@@ -23,9 +22,7 @@ export function HamletDangers() {
   const enabled = !useAtCentre() && hasForms && may('figures')
   const { hamletDangers: queryFn } = useApi(emergenciesCalls)
   const { data, isError } = useQuery({ queryKey: ['records', 'hamletDangers'], queryFn, enabled })
-  // The line of an office's running disaster says itself what is still unreported.
-  const isReporting = useOwnDisasters()?.some(({ due_ms: due }) => due > 0) === true
-  const all = data?.hamlets.filter(({ waiting }) => waiting || !isReporting) ?? []
+  const all = data?.hamlets ?? []
   const headline = ({ office, hamlet, summary }: Danger) =>
     t('hamletDanger.line', { place: atProvince ? `${office}, ${hamlet}` : hamlet, summary: label(summary) })
   const headlines = all.map(headline)

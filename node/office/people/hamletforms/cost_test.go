@@ -1,0 +1,105 @@
+package hamletforms
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
+	"github.com/vungxa/vungxa/node/testkit"
+)
+
+// stormNight is an office that has entered half of its forms, of which each fiftieth has a missing person.
+type stormNight struct {
+	*network
+	acknowledger *Acknowledger
+	dangers      *Dangers
+}
+
+func newStormNight(t testing.TB, count int) *stormNight {
+	n := networkOf(t)
+	s := &stormNight{n, &Acknowledger{Env: n.box.Env, HasFile: n.box.Photos.Has}, n.box.dangersService()}
+	testkit.Must(n.box.reports().BeginDisasterOf(t.Context(), "Hoa", "storm", n.Now(), nil))
+	for some := range slices.Chunk(s.receive(count)[:count/2], formsPerPage) {
+		n.box.enterTogether("", some...)
+	}
+	s.work()
+	s.work()
+	return s
+}
+
+func (s *stormNight) receive(count int) (ids []crdt.RecordID) {
+	var changes []engine.Change
+	for range count {
+		s.delivered++
+		name := answer{Name: "ChuHo", Value: fmt.Sprint("Lò Văn ", s.delivered)}
+		items, more := []string{name.item()}, []fields.Value{forms.Form.Set(DamageForm), forms.Hamlet.Set(naPong)}
+		if s.delivered%50 == 0 {
+			items, more = append(items, answer{Name: "MatTich", Value: "1"}.item()), append(more, forms.Missing.Set(1))
+		}
+		changes = append(changes, forms.Put(fmt.Sprintf("%032x", s.delivered), append(more,
+			forms.Name.Set(name.Value), forms.Answers.Set(items), forms.Received.Set(s.Now().UnixMilli()))...))
+	}
+	for some := range slices.Chunk(changes, crdt.MaxRecords) {
+		save := forms.NewSave(program, some...)
+		save.Scope = officeScope
+		ids = append(ids, testkit.Must(s.server.node.SaveIn(s.t.Context(), []engine.Save{save}))[0]...)
+	}
+	s.Sync(s.box.node, s.server.node)
+	return ids
+}
+
+// work does what follows any change: the loops run, and the open pages ask for their counts and the red line.
+func (s *stormNight) work() {
+	ctx, m := s.t.Context(), s.box
+	testkit.Check(s.t, errors.Join(s.acknowledger.Acknowledge(ctx), m.Follow(ctx), s.dangers.NoteReported(ctx)))
+	testkit.Must(m.count(ctx, m.caller, &countInput{}))
+	testkit.Must(s.dangers.List())
+}
+
+func (s *stormNight) show() { s.box.list(HamletFormSearch{State: stateWaiting}) }
+
+func (s *stormNight) enter(id crdt.RecordID) {
+	s.box.enterTogether("", id)
+	s.work()
+}
+
+func TestOneMoreFormCostsTheSameReadsHoweverManyThereAre(t *testing.T) {
+	t.Parallel()
+	reads := func(count int) map[string]int {
+		s := newStormNight(t, count)
+		id, box := s.receive(1)[0], s.box.node
+		return map[string]int{
+			"its arrival": box.Reads(s.work), "the list": box.Reads(s.show), "its entry": box.Reads(func() { s.enter(id) }),
+		}
+	}
+	few, many := reads(2*formsPerPage), reads(4*formsPerPage) // Both fill a page of the list.
+	for step := range few {
+		if many[step] > few[step]+few[step]/10 {
+			t.Errorf("%s takes %d reads, and %d among twice as many forms", step, few[step], many[step])
+		}
+	}
+}
+
+func BenchmarkOneMoreForm(b *testing.B) {
+	for _, count := range []int{200, 2000} {
+		s := newStormNight(b, count)
+		measure := func(name string, step func(crdt.RecordID)) {
+			b.Run(fmt.Sprint(name, "/", count), func(b *testing.B) {
+				for b.Loop() {
+					b.StopTimer()
+					id := s.receive(1)[0]
+					b.StartTimer()
+					step(id)
+				}
+			})
+		}
+		measure("arrival", func(crdt.RecordID) { s.work() })
+		measure("list", func(crdt.RecordID) { s.show() })
+		s.work()
+		measure("entry", s.enter)
+	}
+}
