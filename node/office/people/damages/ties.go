@@ -91,21 +91,22 @@ func Around(ctx context.Context, from Records, pack *schema.Pack, entry crdt.Rec
 	return Read(ctx, from, pack, view.Scope, []Disaster{{FirstDay: day.Get(view.Values), Wanted: true}})
 }
 
-// Join returns the changes that make some entries one household, whatever names they have. It leaves out those that an
-// officer has told apart. Two machines that join the same entries write the same.
-func Join(entries []*engine.View) (changes []engine.Change) {
-	entries = slices.DeleteFunc(slices.Clone(entries), func(e *engine.View) bool { return separate.Get(e.Values) })
-	if len(entries) < 2 {
-		return nil
+// Join returns the changes that make one household of those that have some entries, whatever their names are. It leaves
+// out those that an officer has told apart. Two machines that join the same entries write the same.
+func (l List) Join(ids []crdt.RecordID) (changes []engine.Change) {
+	joined, count := &Household{Values: map[string]any{}}, 0
+	for _, h := range l.Households {
+		isNamed := slices.ContainsFunc(h.Entries, func(e Entry) bool { return slices.Contains(ids, e.ID) })
+		if isNamed && !separate.Get(h.Values) {
+			count++
+			for _, e := range h.Entries {
+				joined.add(e)
+			}
+		}
 	}
-	slices.SortFunc(entries, func(a, b *engine.View) int { return bytes.Compare(a.ID[:], b.ID[:]) })
-	tie := entries[0].ID.String()
-	if i := slices.IndexFunc(entries, func(e *engine.View) bool { return listed.Has(e.Values) }); i >= 0 {
-		tie = listed.Get(entries[i].Values)
-	}
-	for _, e := range entries {
-		if !listed.Has(e.Values) && !e.Edited { // A deleted one takes no change.
-			values := map[string]any{listed.Name(): tie}
+	for _, e := range joined.Entries {
+		if count > 1 && !listed.Has(e.Values) && !e.Deleted { // A deleted one takes no change.
+			values := map[string]any{listed.Name(): joined.tie(nil)}
 			changes = append(changes, engine.Change{Collection: Collection, Record: &e.ID, Values: values})
 		}
 	}

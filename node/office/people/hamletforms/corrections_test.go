@@ -47,7 +47,8 @@ func TestAMissingPersonWhoIsFoundDeadCountsOnce(t *testing.T) {
 
 func TestTwoFormsAreARangeUntilAnOfficerHasComparedThem(t *testing.T) {
 	n := newNetwork(t)
-	first, again, other := n.reported(chu, people{0, 1, 0}), n.reported(chu, people{1, 0, 0}), n.reported("Hờ A Dơ", people{2})
+	first, again := n.reported(chu, people{0, 1, 0}), n.reported(chu, people{1, 0, 0})
+	other := n.reported("Hờ A Dơ", people{2, 0, 0})
 	n.wantLine("while they wait", "2 đến 3 người chết, 0 đến 1 người mất tích", true)
 	for id, want := range map[crdt.RecordID]bool{first: true, again: true, other: false} {
 		if got := n.box.details(id).Twice; got != want {
@@ -171,9 +172,9 @@ func TestErasingAHouseholdReachesItsChainAndChangesNoCount(t *testing.T) {
 		t.Errorf("%d forms count as settled while their correction waits", len(got))
 	}
 	n.box.eraseHousehold(record.ID)
-	for id, state := range map[crdt.RecordID]string{returned: stateReturned, entered: stateEntered, waiting: stateWaiting} {
-		n.wantErased(id, state, true)
-	}
+	n.wantErased(returned, stateReturned, true)
+	n.wantErased(entered, stateEntered, true)
+	n.wantErased(waiting, stateWaiting, true)
 	n.wantLine("after", "1 người chết", true)
 }
 
@@ -191,7 +192,8 @@ func TestAColleaguesDraftOnAFormHoldsItsCorrectionBackToo(t *testing.T) {
 	n := newNetwork(t)
 	first := n.damage(chu)
 	testkit.Check(t, n.box.Unfiltered.PutDraft(colleague, "hamlet-form."+first.String()+"~1", []byte(`{}`)))
-	wantRefusal(t, n.box.enterTogether("", n.arrived(DamageForm, answering("ChuHo", chu), correcting(first)))[0], errCorrected)
+	second := n.arrived(DamageForm, answering("ChuHo", chu), correcting(first))
+	wantRefusal(t, n.box.enterTogether("", second)[0], errCorrected)
 }
 
 func TestAFormBelongsToTheDisasterThatItWasWrittenIn(t *testing.T) {
@@ -247,7 +249,8 @@ func TestOddNumbersAreNotEnteredUnreadAndNoIsAnAnswer(t *testing.T) {
 		return n.arrived(RegisterForm+"tinh_dan", answering(append([]string{"tinh_chu", chu}, more...)...))
 	}
 	for want, id := range map[error]crdt.RecordID{
-		errOddPhone: send("tinh_dt", "không có"), errOddIdentity: send("tinh_dd", "12345"), errOddAmount: send("tinh_gia", "60"),
+		errOddPhone: send("tinh_dt", "không có"), errOddIdentity: send("tinh_dd", "12345"),
+		errOddAmount: send("tinh_gia", "60"),
 	} {
 		n.box.wantDoubt(id, want)
 		wantRefusal(t, n.box.enterTogether("", id)[0], want)

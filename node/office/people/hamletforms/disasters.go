@@ -67,10 +67,12 @@ func (l *lists) between(from, to string) ([]reports.Report, error) {
 		if err != nil {
 			return nil, err
 		}
-		l.events = slices.DeleteFunc(append([]reports.Report{}, all...), func(r reports.Report) bool { return r.BeganMS == 0 })
+		isOther := func(r reports.Report) bool { return r.BeganMS == 0 }
+		l.events = slices.DeleteFunc(append([]reports.Report{}, all...), isOther)
 		slices.SortFunc(l.events, func(a, b reports.Report) int { return cmp.Compare(b.BeganMS, a.BeganMS) })
 	}
-	return slices.DeleteFunc(slices.Clone(l.events), func(r reports.Report) bool { return r.From < from || r.From > to }), nil
+	isOutside := func(r reports.Report) bool { return r.From < from || r.From > to }
+	return slices.DeleteFunc(slices.Clone(l.events), isOutside), nil
 }
 
 // on returns the last disaster that had begun by a day.

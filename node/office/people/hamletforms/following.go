@@ -3,7 +3,6 @@ package hamletforms
 import (
 	"context"
 	"errors"
-	"maps"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -99,17 +98,24 @@ func (s *Service) followChain(ctx context.Context, x index, chain []row) (restri
 // joinEntries makes one household of the entries of a chain. It has several if machines were apart, or if one of 1.3.0
 // has entered a correction as an ordinary form. The list then asks about their differences.
 func (s *Service) joinEntries(ctx context.Context, chain []row) error {
-	entries := map[crdt.RecordID]*engine.View{}
+	var ids []crdt.RecordID
 	for _, r := range chain {
 		for _, id := range []crdt.RecordID{r.Record, r.Own} {
-			if entry, err := s.Unfiltered.Get(ctx, damages.Collection, id); err == nil {
-				entries[id] = entry
-			} else if node.CodeOf(err) != node.NotFound {
+			if _, err := s.Unfiltered.Get(ctx, damages.Collection, id); err == nil && !slices.Contains(ids, id) {
+				ids = append(ids, id)
+			} else if err != nil && node.CodeOf(err) != node.NotFound {
 				return err
 			}
 		}
 	}
-	for some := range slices.Chunk(damages.Join(slices.Collect(maps.Values(entries))), crdt.MaxRecords) {
+	if len(ids) < 2 {
+		return nil
+	}
+	list, err := damages.Around(ctx, s.Unfiltered, s.Pack(), ids[0])
+	if err != nil {
+		return err
+	}
+	for some := range slices.Chunk(list.Join(ids), crdt.MaxRecords) {
 		save := engine.Save{Officer: engine.CopyAuthor, Class: crdt.ClassRecords, Changes: some}
 		if _, err := s.Unfiltered.Save(ctx, save); err != nil && !isRefusal(err) { // An unprotected machine may not.
 			return err

@@ -270,7 +270,7 @@ type HamletFormDetails struct {
 	Answers   []HamletAnswer `json:"answers" nullable:"false"`
 	Values    map[string]any `json:"values" doc:"While it waits: what is proposed for a new record."`
 	Update    map[string]any `json:"update,omitempty" doc:"What is proposed for the listed record. Null empties a field."`
-	Amends    bool           `json:"amends,omitempty" doc:"The listed record was entered from a form that this one corrects."`
+	Amends    bool           `json:"amends,omitempty" doc:"The listed record is that of a form which it corrects."`
 }
 
 // HamletAnswer is an answer, written out in Vietnamese.
