@@ -51,6 +51,7 @@ import (
 	"github.com/vungxa/vungxa/node/machine/accounts/tokens"
 	"github.com/vungxa/vungxa/node/office/dossiers/submit"
 	"github.com/vungxa/vungxa/node/office/people/duplicates"
+	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/office/registers/redating"
 	"github.com/vungxa/vungxa/node/office/registers/workspace"
 	"github.com/vungxa/vungxa/node/peers/joining/officejoin"
@@ -136,9 +137,10 @@ type Config struct {
 	Pack     func() *schema.Pack // with the items that the office has imported
 	Scopes   []crdt.Scope        // the scopes in which a slip's look-up code is searched for
 	Files    Attachments
-	Merges   *duplicates.Index // nil on a server
-	Communes downlink.Communes // nil except on a server
-	Adapters submit.Adapters   // connect to the authorities' systems
+	Merges   *duplicates.Index                // nil on a server
+	Roll     func() (*households.Roll, error) // nil on a server
+	Communes downlink.Communes                // nil except on a server
+	Adapters submit.Adapters                  // connect to the authorities' systems
 	// OlderMachines, unless nil, names the office's other machines whose heartbeats report less than a generation.
 	OlderMachines func(generation uint64) []string
 	// SaveTimes, unless nil, adds to a record's history what is known about wrong clocks.

@@ -3,6 +3,7 @@ package api
 import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/feature/visible"
+	"github.com/vungxa/vungxa/node/office/people/households/listing"
 	"github.com/vungxa/vungxa/node/office/registers/saving"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/office/registers/workspace"
@@ -16,6 +17,7 @@ type Engine interface {
 	saving.Engine
 	workspace.Engine
 	workflow.Whole
+	listing.Index
 	nodeStatus
 	// CreatedBy finds the record of an idempotency key.
 	CreatedBy(engine.Request) (id *crdt.RecordID, same bool, err error)

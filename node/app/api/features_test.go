@@ -99,6 +99,7 @@ func (o *office) featureList(opts options, ws *workspace.Workspace) part.List {
 		built(receptionapi.SlipHandlers{Workspace: ws, RegisterCode: registerCode, CodeKeeper: slipcode.Keeper}),
 		built(portalapi.SubmissionHandlers{Workspace: ws}),
 		built(exports.Handlers{Workspace: ws}),
+		built(&exports.Printer{Pack: opts.Pack, Roll: opts.Roll}),
 		built(importsapi.Handlers{Workspace: ws, Unfiltered: e, Layouts: e, Scopes: opts.Scopes}),
 		built(directivesapi.Handlers{Workspace: ws, Auth: opts.Auth, Overview: figures.Overview}),
 		built(mergers.JoinedHandlers{Pack: opts.Pack, Communes: opts.Communes}),

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/machine/keys/protection"
 	"github.com/vungxa/vungxa/node/machine/recovery"
 	"github.com/vungxa/vungxa/node/office/mergers"
+	"github.com/vungxa/vungxa/node/office/people/households/listing"
 	"github.com/vungxa/vungxa/node/office/registers/batch"
 	"github.com/vungxa/vungxa/node/office/registers/inboxapi"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
@@ -263,6 +264,9 @@ type collection struct {
 
 	DerivedStatuses list[derivedStatus] `json:"derived_statuses,omitempty" doc:"What its rows may show in place of the stored status."`
 
+	DerivedFields  list[field]  `json:"derived_fields,omitempty" doc:"Not stored, but a search can filter by them."`
+	DerivedColumns list[string] `json:"derived_columns,omitempty" doc:"The columns, with the usual derived ones."`
+
 	CodePrefix string       `json:"code_prefix,omitempty" doc:"Shown before a yearly number, to tell its register."`
 	Asks       list[string] `json:"asks,omitempty" doc:"What a new record's form shows first. The rest is folded."`
 
@@ -407,7 +411,11 @@ func schemaOf(p *schema.Pack, rights []schema.Right, province bool) schemaAnswer
 	}
 	for _, c := range p.Collections {
 		if may(rights, schema.Read, c) {
-			out.Collections = append(out.Collections, collectionOf(p, c))
+			described := collectionOf(p, c)
+			if !province {
+				described.addDerived(c)
+			}
+			out.Collections = append(out.Collections, described)
 		}
 	}
 	for _, r := range p.RolesAt(province) {
@@ -417,6 +425,12 @@ func schemaOf(p *schema.Pack, rights []schema.Right, province bool) schemaAnswer
 		out.CodeLists[id] = codeListOf(l)
 	}
 	return out
+}
+
+func (out *collection) addDerived(c *schema.Collection) {
+	for _, f := range listing.Fields(c.ID, 0) {
+		out.DerivedFields, out.DerivedColumns = append(out.DerivedFields, fieldOf(f)), listing.Columns(c, nil)
+	}
 }
 
 // becomesDeadline reports whether a link copies a field into a deadline, as a task takes that of a conclusion.

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/access"
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/feature/route"
+	"github.com/vungxa/vungxa/node/office/people/households/listing"
 	"github.com/vungxa/vungxa/node/office/registers/saving"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/office/registers/workspace"
@@ -33,6 +34,8 @@ type pageAnswer struct {
 	Total  int                `json:"total" doc:"How many records match, on all pages."`
 	Next   *string            `json:"next" doc:"Send this as cursor to get the next page. It is null on the last page."`
 	AsOfMS int64              `json:"as_of_ms" doc:"The moment of the answer, in Unix milliseconds."`
+
+	Tally *listing.Tally `json:"tally,omitempty" doc:"Of households or residents, if the search asks for derived."`
 }
 
 type recordAnswer struct {
@@ -72,6 +75,8 @@ type recordAnswer struct {
 	Passage *workspace.Passage `json:"passage,omitempty" doc:"In a search by text: where the record's files have it."`
 
 	OfficerNames map[string]string `json:"officer_names,omitempty" doc:"At a province, by sign-in name. Not in lists."`
+
+	Derived map[string]any `json:"derived,omitempty" doc:"By derived field, if a search asks for it; null: unknown."`
 
 	Paid *int64 `json:"paid,omitempty" doc:"The đồng that were paid, less refunds. Absent until a fee has been taken."`
 
@@ -221,7 +226,27 @@ func (s *server) search(ctx context.Context, _ route.Caller, in *searchInput) (p
 		}
 		out.Items = append(out.Items, r)
 	}
-	return out, nil
+	if in.Body.Derived {
+		q.Viewer = s.viewer(ctx)
+		err = s.addDerived(q, page, &out)
+	}
+	return out, err
+}
+
+func (s *server) addDerived(q engine.Query, page engine.Page, out *pageAnswer) error {
+	if !s.listing().Derives(q.Collection, q.Viewer) {
+		return nil
+	}
+	roll, err := s.Roll()
+	if err != nil {
+		return err
+	}
+	for i, v := range page.Items {
+		out.Items[i].Derived = listing.Values(roll, v.Collection, v.ID)
+	}
+	tally, err := s.listing().Tally(q)
+	out.Tally = &tally
+	return err
 }
 
 func (s *server) queryOf(c *schema.Collection, b route.SearchBody) (engine.Query, error) {
@@ -264,6 +289,11 @@ func (s *server) queryOf(c *schema.Collection, b route.SearchBody) (engine.Query
 
 func filterValue(c *schema.Collection, f route.Filter) (any, error) {
 	spec, ok := c.Field(f.Field)
+	if derived := listing.Field(c.ID, f.Field); derived != nil {
+		if spec, ok = derived, true; spec.List != "" { // Package listing reads the codes, of which there may be several.
+			spec.Type = schema.Text
+		}
+	}
 	if !ok {
 		return nil, route.Invalid(node.FieldError{Field: "field", Message: node.Text{VI: "mẫu không có trường này", EN: "the pack has no such field"}})
 	}

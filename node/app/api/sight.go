@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/feature/visible"
 	"github.com/vungxa/vungxa/node/machine/accounts/readers"
+	"github.com/vungxa/vungxa/node/office/people/households/listing"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
@@ -72,7 +73,7 @@ type nodeStatus interface {
 func (s *server) filterEngine() {
 	s.Unfiltered, s.status, s.Config.Engine = s.Config.Engine, s.Config.Engine, nil
 	cfg := visible.Config{
-		Unfiltered: s.Unfiltered, Pack: s.Pack, Viewer: s.viewer, Limits: limitsOf, Need: need,
+		Unfiltered: withDerived{s.Unfiltered, s.listing()}, Pack: s.Pack, Viewer: s.viewer, Limits: limitsOf, Need: need,
 		BeyondToken: beyondToken, ResolveCode: s.resolveCode, CheckSave: s.checkSave,
 		HasCaller: func(ctx context.Context) bool { return sessionOf(ctx) != nil },
 
@@ -82,6 +83,20 @@ func (s *server) filterEngine() {
 	s.Records = visible.New(cfg)
 	cfg.SearchesBeyondToken = true
 	s.unfilteredByToken = visible.New(cfg)
+}
+
+func (s *server) listing() listing.Searcher {
+	return listing.Searcher{Index: s.Unfiltered, Pack: s.Pack, Roll: s.Roll}
+}
+
+// withDerived lets every list, print and export be filtered and sorted by derived fields.
+type withDerived struct {
+	visible.Source
+	listing listing.Searcher
+}
+
+func (w withDerived) Search(ctx context.Context, q engine.Query) (engine.Page, error) {
+	return w.listing.Search(ctx, q)
 }
 
 // checkSave refuses changes to what is frozen, and to fees unless the caller may change them.

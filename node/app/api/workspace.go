@@ -20,7 +20,7 @@ func NewWorkspace(cfg Config) *workspace.Workspace { return newServer(cfg).ws }
 func (s *server) newWorkspace() *workspace.Workspace {
 	return workspace.New(s.Unfiltered, workspace.Workspace{
 		Records: s.Records, BeyondToken: s.unfilteredByToken, Pack: s.Pack, Now: s.Now, Log: s.Log,
-		Communes: s.Communes, Adapters: s.Adapters,
+		Communes: s.Communes, Adapters: s.Adapters, Roll: s.Roll,
 		DeviceName: func(d crdt.Device) string { return s.Node.DeviceName(d) },
 		ReadOnly:   func() bool { return s.Node.BasicInfo().ReadOnly },
 

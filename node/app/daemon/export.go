@@ -33,6 +33,9 @@ func (d *Daemon) ExportList(ctx context.Context, o exports.Order, tell func(any)
 			return exports.Written{}, err
 		}
 		list.Office = office["name"]
+		if list.Roll, err = exports.RollFor(list.Collection, d.roll); err != nil {
+			return exports.Written{}, err
+		}
 	}
 	return list.Send(ctx, d.engine, tell)
 }

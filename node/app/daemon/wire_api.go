@@ -24,6 +24,7 @@ func (d *Daemon) apiConfig() api.Config {
 		Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log, Done: d.closing,
 	}
 	if d.kind() == route.Office {
+		cfg.Roll = d.roll
 		cfg.SaveTimes = d.redating().SaveTimes
 	}
 	if d.isAuthority() {

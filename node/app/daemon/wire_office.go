@@ -33,6 +33,8 @@ func (d *Daemon) newPrinter(fees *cash.Service) *exports.Printer {
 	printer := &exports.Printer{Pack: d.Pack, Cash: fees}
 	if d.self.Claims.Role == identity.RoleHub {
 		printer.CommuneOf = (&workspace.Workspace{Pack: d.Pack}).CommuneOf
+	} else {
+		printer.Roll = d.roll
 	}
 	return printer
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
 	"github.com/vungxa/vungxa/node/office/overview"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/office/people/households/listing"
 	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/office/scores"
 	"github.com/vungxa/vungxa/node/server/centre/progress"
@@ -42,6 +43,7 @@ func TestTourIsRightOnAnyDay(t *testing.T) {
 			chairman, province, centre := s.signIn(asChairman), s.signIn(atProvince), s.signIn(atCentre)
 			checkDesk(t, s.signIn(atBox))
 			checkHamletForms(t, s.signIn(atLaptop))
+			checkHouseholds(t, s.signIn(atBox))
 			checkSentReport(t, chairman)
 			checkCards(t, chairman, "morning")
 			checkCards(t, province, "province")
@@ -138,6 +140,25 @@ func checkHamletForms(t *testing.T, clerk *session) {
 	}
 	if photos != 1 {
 		t.Errorf("the forms have %d photos, want 1", photos)
+	}
+}
+
+// checkHouseholds checks that the hamlets, from which reports count, have the households and people of the list.
+func checkHouseholds(t *testing.T, clerk *session) {
+	var listed struct{ Tally listing.Tally }
+	var hamlets struct {
+		Items []struct{ Values struct{ SoHo, SoKhau int } }
+	}
+	_, err := clerk.send("POST collections/households/search", `{"derived": true}`, &listed)
+	testkit.Check(t, err)
+	_, err = clerk.send("POST collections/hamlets/search", `{}`, &hamlets)
+	testkit.Check(t, err)
+	homes, people := 0, 0
+	for _, hamlet := range hamlets.Items {
+		homes, people = homes+hamlet.Values.SoHo, people+hamlet.Values.SoKhau
+	}
+	if homes != listed.Tally.Found || people != listed.Tally.People {
+		t.Errorf("the hamlets have %d households and %d people, and the list has %+v", homes, people, listed.Tally)
 	}
 }
 

@@ -14,6 +14,7 @@ type SearchBody struct {
 	Whose      string   `json:"whose,omitempty" enum:"mine,concerning" doc:"Given to the officer; or naming them, their department or their hamlet. Absent: the whole office."`
 	Progress   bool     `json:"progress,omitempty" doc:"Count what came from each record."`
 	Tasks      bool     `json:"tasks,omitempty" doc:"Give each record as a task too, with its next step."`
+	Derived    bool     `json:"derived,omitempty" doc:"Give the values of the register's derived_fields, and a tally."`
 	Commune    string   `json:"commune,omitempty" maxLength:"16" doc:"At a province: only the records of the commune with this code."`
 	Sort       *Sort    `json:"sort,omitempty" doc:"The order. Without it, the register's own order applies."`
 	Cursor     string   `json:"cursor,omitempty" maxLength:"4096" doc:"The value of next in the previous page."`

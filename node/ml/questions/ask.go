@@ -82,6 +82,9 @@ const (
 // Read returns the interpretations of a question, each explained in its Why. It returns none for a text that isn't a
 // question, such as a name.
 func (o Office) Read(text string) []ml.Suggestion[Reading] {
+	if poor := o.readPoverty(text); len(poor) > 0 {
+		return poor
+	}
 	if o.Leader != nil {
 		return withoutGuessesAtRule(text, o.readForLeader(text))
 	}

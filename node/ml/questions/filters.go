@@ -35,7 +35,7 @@ func (o Office) Refine(
 ) (ml.Suggestion[Reading], []ReadingFilter) {
 	r := refiner{Office: o, draft: draft{Reading: s.Value}, chosen: chosen}
 	switch {
-	case o.Leader == nil:
+	case o.Leader == nil, r.Collection == Households:
 	case r.Figure != "":
 		r.figure()
 		r.unit()

@@ -8,6 +8,9 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/formats/sheet"
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
+	"github.com/vungxa/vungxa/node/office/people/households"
+	"github.com/vungxa/vungxa/node/office/people/households/listing"
+	"github.com/vungxa/vungxa/node/office/registers/printed"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/records/constraints/rowversion"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -70,5 +73,41 @@ func (l List) derivedColumns(fields []*schema.Field) (added []addedColumn) {
 			return node.Text{VI: holder}
 		})
 	}
+	return append(added, l.rollColumns()...)
+}
+
+func (l List) rollColumns() (added []addedColumn) {
+	if l.Roll == nil {
+		return nil
+	}
+	layout := &printed.Layout{Pack: l.Pack, Register: l.Collection, English: l.English}
+	for _, f := range listing.Fields(l.Collection.ID, l.Roll.Round) {
+		column := sheet.Column{Heading: l.say(rowversion.Reference(f.Label)), Width: 28}
+		if f.Type == schema.Integer {
+			column.Look = sheet.AsDecimal
+		}
+		added = append(added, addedColumn{column, func(v *engine.View) any {
+			return layout.Cell(f, derivedValues(l.Roll, layout, v)[f.Name])
+		}})
+	}
 	return added
+}
+
+// derivedValues returns a record's derived values, with a word for those that are unknown.
+func derivedValues(roll *households.Roll, l *printed.Layout, v *engine.View) map[string]any {
+	values := listing.Values(roll, v.Collection, v.ID)
+	for name, value := range values {
+		if value == nil {
+			values[name] = l.Say(listing.Unknown)
+		}
+	}
+	return values
+}
+
+// RollFor returns the roll if a register has derived fields, and else nil. read is nil on a server.
+func RollFor(c *schema.Collection, read func() (*households.Roll, error)) (*households.Roll, error) {
+	if read == nil || listing.Fields(c.ID, 0) == nil {
+		return nil, nil
+	}
+	return read()
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/base/formats/sheet"
+	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/office/registers/printed"
 	"github.com/vungxa/vungxa/node/records/constraints/rowversion"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -40,6 +41,8 @@ type List struct {
 	// Readable has all that the user may read, even if the list's own source leaves out restricted records. Links and
 	// a book's rows come from it. If it is nil, they come from that source.
 	Readable Records
+	// Roll has the derived values of households and residents. Without it, their columns are left out.
+	Roll *households.Roll
 	// Archived adds each record's ID and first row number, by which links and files find it in a sorted sheet.
 	Archived bool
 

@@ -3,6 +3,7 @@ package exports
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
@@ -11,6 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/feature/access"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/dossiers/cash"
+	"github.com/vungxa/vungxa/node/office/people/households"
+	"github.com/vungxa/vungxa/node/office/people/households/listing"
 	"github.com/vungxa/vungxa/node/office/registers/printed"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
@@ -25,6 +28,8 @@ type Printer struct {
 	Cash *cash.Service
 	// CommuneOf names a record's commune on a server, and is nil in an office.
 	CommuneOf func(*engine.View) string
+	// Roll is nil on a server.
+	Roll func() (*households.Roll, error)
 }
 
 // PrintRequest chooses the rows of a register.
@@ -83,10 +88,8 @@ func (p *Printer) print(ctx context.Context, caller route.Caller, in *printInput
 		Pack: pack, Register: c, Columns: c.PaperColumns(), English: asked.English, Restricted: asked.Restricted,
 	}
 	out.Title = l.Say(cmp.Or(c.Printed, &schema.Printed{Title: c.Label}).Title)
-	for i, heading := range l.Headings() {
-		out.Columns = append(out.Columns, PrintoutColumn{heading, l.Columns[i].Field})
-	}
 	if asked.From != "" || asked.To != "" {
+		out.addHeadings(l)
 		err = p.addDays(ctx, caller, l, &cash.Period{From: asked.From, To: asked.To}, &out)
 	} else {
 		err = p.addList(ctx, caller, l, asked, &out)
@@ -116,6 +119,10 @@ func (p *Printer) addList(
 	if err := l.ReadLinks(ctx, caller.Records, records); err != nil {
 		return err
 	}
+	if err := p.addDerived(l, q, records); err != nil {
+		return err
+	}
+	out.addHeadings(l)
 	for i, v := range records {
 		out.add(l, v, l.Row(v, asked.Skipped+i+1))
 	}
@@ -132,6 +139,31 @@ func (p *Printer) addList(
 		prepend(node.Text{VI: "Xã", EN: "Commune"}, p.CommuneOf)
 	}
 	return nil
+}
+
+// addDerived gives a list of households or residents the columns that it has on the screen.
+func (p *Printer) addDerived(l *printed.Layout, q engine.Query, records []*engine.View) error {
+	c := l.Register
+	roll, err := RollFor(c, p.Roll)
+	if roll == nil {
+		return err
+	}
+	l.Register, l.Columns = c.WithFields(slices.Concat(c.Fields, listing.Fields(c.ID, roll.Round))), nil
+	for _, name := range listing.Columns(c, q.Filters) {
+		l.Columns = append(l.Columns, schema.PrintedColumn{Field: name})
+	}
+	for _, v := range records {
+		values := derivedValues(roll, l, v)
+		maps.Copy(values, v.Values)
+		v.Values = values
+	}
+	return nil
+}
+
+func (out *Printout) addHeadings(l *printed.Layout) {
+	for i, heading := range l.Headings() {
+		out.Columns = append(out.Columns, PrintoutColumn{heading, l.Columns[i].Field})
+	}
 }
 
 func readAll(

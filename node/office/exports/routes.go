@@ -79,6 +79,9 @@ func (h Handlers) exportList(
 	if l.Query, err = caller.Query(ctx, c.ID, in.Body.Search); err != nil {
 		return nil, err
 	}
+	if l.Roll, err = RollFor(c, h.Roll); err != nil {
+		return nil, err
+	}
 	l.Query.Cursor, l.Query.Limit = "", 1
 	records, omitted, err := h.Records.ForExport(ctx, l.Query, in.Body.Restricted)
 	if err != nil {

@@ -211,13 +211,19 @@ func (d *Desk) count(ctx context.Context, r *report, f *form.Form, known form.Va
 	if err != nil {
 		return counted{}, err
 	}
-	key := fmt.Sprint(r.id, d.Engine.Position(), d.Now().Truncate(10*time.Minute).Unix(), rows, begin)
+	seesPeople := d.Roll != nil && d.SeesPeople(ctx)
+	key := fmt.Sprint(r.id, d.Engine.Position(), d.Now().Truncate(10*time.Minute).Unix(), rows, begin, seesPeople)
 	return cached(&d.kept, "count", key, func() (c counted, err error) {
 		if c.plan, err = d.plan(r, f); err != nil {
 			return c, err
 		}
 		c.plan.CountUnused, c.plan.Unrecorded = r.isPeriodic(), begin > r.to
 		d.useFigures(ctx, c.plan, nil)
+		if seesPeople && c.plan.CountsPeople() {
+			if c.plan.Roll, err = d.Roll(); err != nil {
+				return c, err
+			}
+		}
 		if slices.ContainsFunc(f.Inputs(nil), func(in *form.Input) bool { return c.plan.Of(in.Ref) != nil }) {
 			c.recordsBegin = begin
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/feature/roster"
+	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/office/reports/sources"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/facts/savetime"
@@ -61,6 +62,9 @@ type Desk struct {
 	Centre bool
 	// Unguarded is needed if Engine hides records from its caller. The affected households are counted through it.
 	Unguarded Engine
+	// Roll, unless nil, is what households and residents are counted in, for a caller of whom SeesPeople holds.
+	Roll       func() (*households.Roll, error)
+	SeesPeople func(context.Context) bool
 
 	uplink    bool       // It reads the centre's requests as they were sent, whatever the centre has merged since.
 	editing   sync.Mutex // held from reading a draft to writing it

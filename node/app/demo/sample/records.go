@@ -2,6 +2,7 @@ package sample
 
 import (
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -85,6 +86,13 @@ func (c *Commune) Changes(scope crdt.Scope) (all []engine.Change) {
 	} {
 		list.Date, list.ImportedMS = day(c.month(0)), c.month(0).UnixMilli()
 		add("sample/"+string(list.Kind), list)
+		if values := all[len(all)-1].Values; list.Kind == households.PovertyList {
+			values[households.FieldCoveredHamlets] = strings.Join(c.Hamlets, "\n")
+			values[households.FieldCoveredGroups] = []string{
+				households.ClassGroup(c.Rounds[1], households.Poor),
+				households.ClassGroup(c.Rounds[1], households.NearPoor),
+			}
+		}
 	}
 	return all
 }

@@ -3,11 +3,9 @@ package benefits
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"time"
 
 	"github.com/vungxa/vungxa/node/base/text/names"
-	"github.com/vungxa/vungxa/node/office/people/benefits/pension"
 	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
@@ -82,7 +80,7 @@ func (c *commune) addPeople(roll *households.Roll, pack *schema.Pack, covered ho
 	for _, p := range c.people {
 		listed := &households.Person{
 			ID: p.ID, Name: p.Name, Born: p.Born, Sex: p.Sex, Hamlet: p.Hamlet, Household: p.Household,
-			Status: p.Status, Age: ageOn(now, p.Born, rule),
+			Status: p.Status, Age: rule.AgeOn(birthOf(p.Born), c.summary.Today),
 		}
 		for _, id := range p.records {
 			roll.People[id] = listed
@@ -138,17 +136,4 @@ func kindsPaid(rows []*row, month string) (kinds []households.PaymentKind) {
 	}
 	slices.Sort(kinds)
 	return slices.Compact(kinds)
-}
-
-// ageOn returns a person's age as the pensions' rule counts it, or -1 if her birth isn't known.
-func ageOn(day time.Time, born households.Born, rule pension.Rule) int {
-	year, err := strconv.Atoi(born.Year())
-	if err != nil {
-		return -1
-	}
-	age := day.Year() - year
-	if rule.Reaches(birthOf(born), age) > day.Format(time.DateOnly) {
-		age--
-	}
-	return max(age, -1)
 }

@@ -149,6 +149,9 @@ func (v stored) born() Born {
 
 // parseID returns the zero ID for a text that names no record, as the generic import may have written.
 func parseID(s string) ID {
+	if s == "" { // That is usual, and an error takes long to make.
+		return ID{}
+	}
 	id, err := crdt.ParseRecordID(s)
 	if err != nil {
 		return ID{}

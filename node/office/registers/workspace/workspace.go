@@ -22,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/visible"
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
 	"github.com/vungxa/vungxa/node/office/dossiers/submit"
+	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/office/registers/saving"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -37,6 +38,8 @@ type Workspace struct {
 	Pack        func() *schema.Pack
 	Now         func() time.Time
 	Log         *slog.Logger
+	// Roll is nil on a server. It checks no rights, so show nothing of it to a caller who may not read the residents.
+	Roll func() (*households.Roll, error)
 	// Communes is nil except on a server.
 	Communes downlink.Communes
 	// Adapters connect to the authorities' systems.

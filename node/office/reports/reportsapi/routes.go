@@ -90,6 +90,8 @@ func (h Handlers) reportDesk() *reports.Desk {
 		d.Scoped = h.Unfiltered
 	} else {
 		d.Office, d.Unguarded = h.Desk().Commune, h.Unfiltered
+		d.Roll = h.Roll
+		d.SeesPeople = func(ctx context.Context) bool { return slices.Contains(h.Rights(ctx), schema.SeeResidents) }
 	}
 	return d
 }

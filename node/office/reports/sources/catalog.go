@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/packs/procedures"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
@@ -61,7 +62,9 @@ func (r *register) useOf(name string) string {
 	case !ok || f.KeptBy != "" || f.Link != nil || f.Type == schema.Files,
 		secret != nil && (name == secret.About || name == secret.Flag):
 		return ""
-	case f.Type == schema.Bool || f.List != "":
+	case r.collection.Confidential && name == households.FieldHamlet: // Only a table's rows divide them by hamlet.
+		return ""
+	case f.Type == schema.Bool || f.List != "" || r.collection.Confidential:
 		return choiceField
 	case f.Type == schema.Date || f.Type == schema.Datetime:
 		return dateField
@@ -96,7 +99,7 @@ func (p *Plan) Registers() ([]TieRegister, error) {
 		}
 		for _, f := range c.Fields {
 			if use := r.useOf(f.Name); use != "" && (r.Sectors == nil || f.Name != c.Working().Field) {
-				offered.Fields = append(offered.Fields, p.offer(f, use))
+				offered.Fields = append(offered.Fields, p.offer(r, f, use))
 			}
 		}
 		all = append(all, offered)
@@ -104,10 +107,15 @@ func (p *Plan) Registers() ([]TieRegister, error) {
 	return all, nil
 }
 
-func (p *Plan) offer(f *schema.Field, use string) TieField {
+func (p *Plan) offer(r *register, f *schema.Field, use string) TieField {
 	field := TieField{Name: f.Name, Label: TieText(f.Label), Use: use}
 	if f.Type == schema.Bool {
 		field.Choices = []TieChoice{{"true", TieText(terms["true"])}, {"false", TieText(terms["false"])}}
+	}
+	if r.collection.Confidential {
+		for _, code := range ranges[f.Name] {
+			field.Choices = append(field.Choices, TieChoice{code, TieText(p.label(r.collection, f.Name, code))})
+		}
 	}
 	if list := p.pack.CodeLists[f.List]; list != nil {
 		for _, item := range list.Items {
@@ -160,7 +168,9 @@ func loadRegisters(pack *schema.Pack) ([]*register, []share, error) {
 	all := file.registersOf(pack)
 	for _, c := range pack.Collections {
 		listed := slices.ContainsFunc(all, func(r *register) bool { return r.ID == c.ID })
-		if c.Erasable() && !c.Confidential && !listed {
+		if counted := countedOnly(c); counted != nil {
+			all = append(all, &register{ID: c.ID, collection: counted, Phrases: file.People[c.ID]})
+		} else if c.Erasable() && !c.Confidential && !listed {
 			all = append(all, &register{ID: c.ID, Titles: []string{c.Label.VI}, collection: c})
 		}
 	}
@@ -176,7 +186,7 @@ func (r *register) labelPhrases(pack *schema.Pack) (all []phrase) {
 	for _, f := range slices.Backward(r.collection.Fields) {
 		name, _, _ := strings.Cut(f.Label.VI, " (")
 		switch list, use := pack.CodeLists[f.List], r.useOf(f.Name); {
-		case f.Answer || use == "":
+		case f.Answer || use == "" || r.collection.Confidential:
 		case use == numberField:
 			all = append(all, phrase{Say: []string{name}, Sum: f.Name})
 		case f.Type == schema.Bool:

@@ -140,6 +140,12 @@ func (p *Plan) newCounter(records Records, period Period) (*counter, error) {
 
 func (c *counter) countAll(tallies []*tally) error {
 	byRegister := map[*register][]*tally{}
+	tallies = slices.DeleteFunc(tallies, func(t *tally) bool {
+		if t.register.collection.Confidential {
+			c.countPeople(t)
+		}
+		return t.register.collection.Confidential
+	})
 	for _, t := range tallies {
 		t.records = map[*register][]crdt.RecordID{}
 		for _, r := range append([]*register{t.register}, t.books.registers...) {

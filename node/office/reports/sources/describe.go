@@ -25,6 +25,7 @@ var terms = map[string]node.Text{
 	sector:    {VI: "lĩnh vực", EN: "sector"},
 	procedure: {VI: "thủ tục", EN: "procedure"},
 	"year":    {VI: "kỳ tính từ đầu năm", EN: "since the year began"},
+	"today":   {VI: "đang ở xã hôm nay", EN: "living here today"},
 	"not":     {VI: "trừ", EN: "except"},
 	"true":    {VI: "có", EN: "yes"},
 	"false":   {VI: "không", EN: "no"},
@@ -55,6 +56,9 @@ func (p *Plan) describe(s *Source, in func(node.Text) string) string {
 		return in(terms[word])
 	}
 	parts := []string{in(c.Label)}
+	if c.Confidential {
+		parts = append(parts, name("today"))
+	}
 	for _, b := range s.books.registers {
 		parts[0] += in(node.Text{VI: ", sổ ", EN: ", the register "}) + in(b.collection.Label)
 	}
@@ -116,6 +120,9 @@ func (p *Plan) label(c *schema.Collection, field, code string) node.Text {
 		if item, ok := p.pack.CodeLists[f.List].Item(code); ok {
 			return item.Label
 		}
+	}
+	if label, ok := rangeLabel(code); ok && c.Confidential {
+		return label
 	}
 	if code == "" || code == "true" || code == "false" {
 		return terms[code]

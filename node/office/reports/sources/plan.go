@@ -6,6 +6,7 @@ import (
 
 	days "github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/office/reports/form"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/records/views/figures"
@@ -49,6 +50,8 @@ type Plan struct {
 	PeriodEnd time.Time
 	// Unrecorded says that the period ended before the office's records began. Its cells are left to the officer.
 	Unrecorded bool
+	// Roll is what households and residents are counted in. Without it, their cells are left to the officer.
+	Roll *households.Roll
 	// Hits yields the office's records behind a figure. Without it, fees count as they were charged.
 	Hits func(figure string, in days.Range, yield func(figures.Hit) bool) error
 
@@ -84,6 +87,16 @@ func (s *Source) Collections() (all []*schema.Collection) {
 func (p *Plan) Of(r form.Ref) *Source {
 	r.Extra = 0
 	return p.sources[r]
+}
+
+// CountsPeople reports whether any cell needs [Plan.Roll].
+func (p *Plan) CountsPeople() bool {
+	for _, s := range p.sources {
+		if s.register != nil && s.register.collection.Confidential {
+			return true
+		}
+	}
+	return false
 }
 
 // Listed returns the registers whose fields some list shows, in no order.

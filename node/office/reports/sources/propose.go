@@ -96,7 +96,8 @@ func (p *Plan) readTable(l *form.Line) Tie {
 		}
 		// In a report on flood relief, "hồ sơ tiếp nhận" are not all of the office's dossiers.
 		own := p.readLine(other, nil)
-		titled := own.named && (general || own.register.ID == hamlets || own.register == p.titled(other.Name()))
+		titled := own.named && (general || own.register.ID == hamlets || own.register.collection.Confidential ||
+			own.register == p.titled(other.Name()))
 		if own.Figure != nil && general {
 			several = true
 		} else if own.understood && titled {

@@ -86,6 +86,9 @@ var (
 	whyRest = &node.Text{
 		VI: "Phần “còn lại” chỉ tính được khi các dòng, cột bên cạnh đã xác nhận và nêu rõ phần của mình.",
 		EN: "The rest is known only when its neighbours are confirmed and say what they count."}
+	whyNoList = &node.Text{
+		VI: "Báo cáo chỉ đếm hộ và nhân khẩu, không liệt kê.",
+		EN: "A report counts households and people, and lists none."}
 	whyNoHamlet = &node.Text{VI: "Sổ này không ghi thôn.", EN: "This register doesn't name hamlets."}
 )
 
@@ -264,6 +267,8 @@ func (p *Plan) compile(t Tie, table *form.Table) (*Source, *node.Text) {
 		!staged && (t.Timing != "" || t.Stage != "" && t.Stage != anyStage),
 		t.Period != "" && t.Date == "" && (!staged || t.Stage == anyStage):
 		return nil, whyUnknown
+	case r.collection.Confidential && (t.Shows != "" || table.Shape == form.List):
+		return nil, whyNoList
 	case table.Shape == form.Hamlets && r.ID != hamlets && r.collection.Working().Hamlet == "":
 		return nil, whyNoHamlet
 	case t.Stage == anyStage:

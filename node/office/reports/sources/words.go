@@ -91,6 +91,8 @@ type vocabulary struct {
 	Proposed  []phrase    `yaml:"proposed"`
 	Shares    []share     `yaml:"shares"`
 	Registers []*register `yaml:"registers"`
+	// People has the phrases of households and residents, which only ties count.
+	People map[string][]phrase `yaml:"people"`
 }
 
 func readWords() (file vocabulary, err error) {

@@ -140,3 +140,21 @@ registers:
       - {say: [số hộ, hộ, người, thôn, tổ dân phố]}
       - {say: [tổng số hộ, tổng số hộ dân, tổng số hộ dân cư, số hộ dân cư], sum: SoHo, names: true}
       - {say: [nhân khẩu, số khẩu, tổng số khẩu, dân số], sum: SoKhau, names: true}
+
+people:
+  households:
+    - {say: [hộ]}
+    - {say: [hộ nghèo], field: RaSoat, codes: [poor], names: true}
+    - {say: [hộ cận nghèo], field: RaSoat, codes: [near_poor], names: true}
+    - {say: [hộ nghèo cận nghèo, hộ nghèo và cận nghèo, hộ nghèo hộ cận nghèo, hộ nghèo và hộ cận nghèo],
+       field: RaSoat, codes: [poor, near_poor], names: true}
+  residents:
+    - {say: [người, khẩu]}
+    - {say: [khẩu nghèo, nhân khẩu nghèo, người thuộc hộ nghèo], field: RaSoat, codes: [poor], names: true}
+    - {say: [khẩu cận nghèo, nhân khẩu cận nghèo], field: RaSoat, codes: [near_poor], names: true}
+    - {say: [người cao tuổi, người từ 60 tuổi trở lên], field: Tuoi, codes: [60-], names: true}
+    # Offices say "over 80" of those who have reached it.
+    - {say: [người từ 80 tuổi, người từ 80 tuổi trở lên, người từ đủ 80 tuổi trở lên, người trên 80 tuổi],
+       field: Tuoi, codes: [80-], names: true}
+    - {say: [trẻ em, trẻ em dưới 16 tuổi], field: Tuoi, codes: ["-15"], names: true}
+    - {say: [trẻ em dưới 6 tuổi], field: Tuoi, codes: ["-5"], names: true}

@@ -113,7 +113,7 @@ const quietRetryMs = 500
 /** A list changes with its register, and when one of its records may have been delivered. */
 export const readsList = (collection: string, search: Search) =>
   changesWhen((change, schema, page) => {
-    if (page === undefined || search.tick !== undefined) return true
+    if (page === undefined || search.tick !== undefined || search.derived === true) return true
     const moved = ({ tick }: Rec) => tick === 'here' || (tick === 'office' && change.delivered)
     return (page as Page).items.some(moved) || touches(change, schema, ({ id }) => id === collection)
   })

@@ -108,7 +108,8 @@ export function toSearch(collection: Collection, state: ListState): Search {
   // The status is asked for as rows show it, which isn't always as it is stored.
   const { [collection.status ?? '']: ofStatus, ...conditions } = state.conditions
   const status = ofStatus?.empty === true ? '_none' : ofStatus?.eq
-  const filters = collection.fields.flatMap((field) => toFilters(field, conditions[field.name]))
+  const fields = collection.fields.concat(collection.derived_fields ?? [])
+  const filters = fields.flatMap((field) => toFilters(field, conditions[field.name]))
   const cursor = state.cursors.at(-1)
   const tab = tabOf(collection, state)
   const due = tab === 'all' ? undefined : findField(collection, collection.due ?? '')

@@ -40,6 +40,37 @@ const options = () => screen.queryAllByRole('option').map((option) => option.tex
 const chips = () => [...document.querySelectorAll('[data-filter]')].map((chip) => chip.textContent)
 const press = (name: string) => userEvent.click(screen.getByRole('button', { name }))
 
+describe('a list with derived fields', () => {
+  it('shows and filters them, names the review, and counts those who live here', async () => {
+    const homes: Collection = {
+      ...boats,
+      id: 'households',
+      derived_fields: [field('RaSoat', 'code', { filter: true }), field('Tuoi', 'integer', { filter: true })],
+      derived_columns: ['Ten', 'RaSoat'],
+    }
+    const asked: Search[] = []
+    const search = (_: string, query: Search) => {
+      if (query.sort !== undefined) asked.push(query)
+      const tally = { found: 214, all: 879, people: 1036, unknown: 12, round: 2026 }
+      const items = [{ ...boat(), derived: { RaSoat: null, Tuoi: 5 } }]
+      return Promise.resolve({ items, tally, total: 214, next: null, as_of_ms: nodeState.now_ms })
+    }
+    await draw(<ListPage schema={schema} collection={homes} />, { api: fakeApi({ search }) })
+    await screen.findByRole('columnheader', { name: 'Rà soát 2026' })
+    expect(screen.getByText('Chưa rõ')).toBeDefined()
+    await openPicker('can ngheo{Enter}')
+    await screen.findByText('214 trên 879 hộ · 1.036 người · 12 chưa rõ')
+    expect(chips()).toEqual(['Rà soát 2026 Nghèo, cận nghèo'])
+    await openPicker('tuoi{Enter}{Enter}')
+    await userEvent.keyboard('5{Enter}')
+    await screen.findByRole('columnheader', { name: 'Tuoi (vi)' })
+    expect(asked.at(-1)?.filters).toEqual([
+      { field: 'RaSoat', op: 'eq', value: 'poor,near_poor' },
+      { field: 'Tuoi', op: 'from', value: 5 },
+    ])
+  })
+})
+
 describe('the filter of a list', () => {
   it('offers every field that the pack marks, and overdue work only where there are deadlines', async () => {
     await drawList()

@@ -2,8 +2,9 @@
 import { Button, Popover } from '@mantine/core'
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { useAtProvince } from '../../base/api/queries'
-import type { CollectionProps, Rec } from '../../base/api/types'
+import type { CollectionProps, Page, Rec } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { tabOf, type ListState, type Tab } from '../../base/schema/search'
 import { Icon } from '../../base/ui/icons'
@@ -26,6 +27,8 @@ type Props = CollectionProps & {
   records: Rec[]
   /** How many records the list has found. Undefined while it is being read. */
   total: number | undefined
+  /** Of households and residents: how many of those live here. */
+  tally?: Page['tally']
   /** What stands before the tabs. */
   children?: ReactNode
 }
@@ -152,16 +155,25 @@ function FilterChip({ filter, edit, clear }: { filter: ListFilter; edit: () => v
   )
 }
 
-function Found({ collection, state, counts, total }: Props) {
+function Found({ collection, state, counts, total, tally }: Props) {
   const { t, language } = useWords(listTexts)
   const all = state.deleted ? undefined : counts[tabOf(collection, state)]
   const shown = (n: number) => showCount(n, language)
+  const ofHomes = collection.id === 'households'
+  const living =
+    tally &&
+    dotted(
+      t(ofHomes ? 'filter.homes' : 'filter.persons', { found: shown(tally.found), all: shown(tally.all) }),
+      ofHomes && t('filter.people', { people: shown(tally.people) }),
+      tally.unknown > 0 && t('filter.unknown', { unknown: shown(tally.unknown) }),
+    )
   return (
     <span className={css.found} role="status">
       {total !== undefined &&
-        (all !== undefined && all > total
-          ? t('filter.found', { found: shown(total), all: shown(all) })
-          : t('list.total', { total: shown(total) }))}
+        (living ??
+          (all !== undefined && all > total
+            ? t('filter.found', { found: shown(total), all: shown(all) })
+            : t('list.total', { total: shown(total) })))}
     </span>
   )
 }

@@ -35,6 +35,7 @@ import { Reading } from '../../base/ui/Reading'
 import { focusRow, useRowKeys } from '../../base/ui/Table'
 import { lazyComponent } from '../../base/loading'
 import { useCounts, type Counts } from './counts'
+import { withDerivedFields, withDerivedValues } from './derived'
 import { FilterBar } from './FilterBar'
 import css from './list.module.css'
 import { ListMenu } from './ListMenu'
@@ -64,10 +65,13 @@ export function ListPage({ schema, collection }: CollectionProps) {
     ...toSearch(collection, state),
     ...(linksTo(schema, collection.id).length > 0 ? { progress: true } : {}),
     ...(collection.due !== undefined || collection.id === outgoing || namesHolders ? { tasks: true } : {}),
+    ...(collection.derived_fields && { derived: true }),
   }
   const { found, records, isPending } = useRecords(collection, state, search)
   const deleted = useDeletedPage(collection.id, state.cursors.at(-1), state.deleted)
   const query = state.deleted ? deleted : found
+  const tally = state.deleted ? undefined : found.data?.tally
+  const listed = withDerivedFields(collection, state, tally)
   const isRead = useFirstAnswers()
   const { markOpened, takeOpened } = useListMemory()
   const readOnly = useReadOnly(collection)
@@ -110,7 +114,8 @@ export function ListPage({ schema, collection }: CollectionProps) {
       <RecordTable
         {...shared}
         whole={whole}
-        records={records}
+        collection={listed}
+        records={records.map((record) => withDerivedValues(record, t('list.unknown')))}
         sort={search.sort ?? collection.sort}
         selection={{ selected, select }}
         onSort={(sort) => set({ sort })}
@@ -152,7 +157,8 @@ export function ListPage({ schema, collection }: CollectionProps) {
       {collection.id === incoming && mayCreate && <DropOnList />}
       <FilterBar
         {...pack}
-        {...{ state, set, reset, counts }}
+        {...{ state, set, reset, counts, tally }}
+        collection={listed}
         records={found.data?.items ?? []}
         total={query.isPlaceholderData ? undefined : query.data?.total}
       >

@@ -11,6 +11,7 @@ import { valueText } from '../fields/FieldValue'
 import { fieldsTexts } from '../fields/texts'
 import { useAtCentre } from '../network/level'
 import { useSuccessors } from '../network/useJoined'
+import { povertyField } from './derived'
 import { periodText, rangeText, readPeriod, usualPeriods } from './periods'
 import { statusesOf } from './statuses'
 import { listTexts } from './texts'
@@ -105,7 +106,9 @@ function useFieldFilter({ schema, collection }: CollectionProps, state: ListStat
   const now = useNow()
   const active = activeFields(state)
   return (field: Field): ListFilter => {
-    const kind = filterKind(schema, field)
+    const isDerived = collection.derived_fields?.some(({ name }) => name === field.name) === true
+    const kind = isDerived && field.type === 'integer' ? 'amount' : filterKind(schema, field)
+    const lacking = t(isDerived ? 'list.unknown' : 'list.empty')
     const condition = state.conditions[field.name] ?? {}
     const to = (wanted: Condition): Change => ({ conditions: { ...state.conditions, [field.name]: wanted } })
     // A procedure is filtered by its code, and known by the name that another field holds.
@@ -113,9 +116,9 @@ function useFieldFilter({ schema, collection }: CollectionProps, state: ListStat
     const filter = (value: string, more: Partial<ListFilter>): ListFilter => ({
       id: field.name,
       name: label(naming.label),
-      value: active.includes(field.name) ? (condition.empty === true ? t('list.empty') : value) : null,
+      value: active.includes(field.name) ? (condition.empty === true ? lacking : value) : null,
       clear: to({}),
-      empty: { text: t('list.empty'), change: to({ empty: true }) },
+      empty: { text: lacking, change: to({ empty: true }) },
       ...more,
     })
     const range = { field, condition, to }
@@ -133,9 +136,17 @@ function useFieldFilter({ schema, collection }: CollectionProps, state: ListStat
     }
     const statuses = field.name === collection.status ? statusesOf(schema, collection) : []
     const storedText = (code: string) => valueText(schema, field, kind === 'bool' ? code === 'true' : code, language, t)
+    // Two choices of derived fields aren't in their code lists.
+    const further: Record<string, string> = !isDerived
+      ? {}
+      : field.name === povertyField
+        ? { 'poor,near_poor': t('filter.needy') }
+        : field.type === 'list'
+          ? { none: t('filter.unpaid') }
+          : {}
     const textOf = (code: string) => {
       const status = statuses.find((known) => known.code === code)
-      return status === undefined ? storedText(code) : label(status.label)
+      return status === undefined ? (isDerived && further[code]) || storedText(code) : label(status.label)
     }
     const choice = (code: string, text = textOf(code) ?? code): Choice => ({
       text,
@@ -145,7 +156,7 @@ function useFieldFilter({ schema, collection }: CollectionProps, state: ListStat
     })
     // Items that have ended are offered too, since old records still have them.
     const items = statuses.length > 0 ? statuses : (listOf(schema, field)?.items ?? [])
-    const codes = kind === 'bool' ? ['true', 'false'] : items.map(({ code }) => code)
+    const codes = kind === 'bool' ? ['true', 'false'] : items.map(({ code }) => code).concat(Object.keys(further))
     const unlisted = (records: Rec[]) => {
       const found = new Map<string, Choice>()
       // Any value of a restricted record may name somebody.

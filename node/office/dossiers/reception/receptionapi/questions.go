@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
@@ -14,8 +15,10 @@ import (
 	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/dossiers/suggestapi"
 	"github.com/vungxa/vungxa/node/office/overview"
+	"github.com/vungxa/vungxa/node/office/people/households/listing"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -115,6 +118,14 @@ func (h Handlers) readings(
 		case isList && !h.Permits(h.Rights(ctx), schema.Read, c),
 			q.Figure != "" && !slices.Contains(h.Rights(ctx), schema.Figures):
 			continue
+		case q.Collection == questions.Households:
+			if h.Roll != nil {
+				if err := h.countPoor(&r); err != nil {
+					return nil, err
+				}
+				all = append(all, r)
+			}
+			continue
 		case isList:
 			total, err = h.countOf(ctx, q)
 		case q.Figure != "" && !q.Partial && !q.Compares:
@@ -143,6 +154,27 @@ func (h Handlers) readings(
 		}
 	}
 	return all, nil
+}
+
+// countPoor answers how many households are poor. It gives no total where a list is missing.
+func (h Handlers) countPoor(r *Reading) error {
+	roll, err := h.Roll()
+	if err != nil {
+		return err
+	}
+	classes := strings.Split(fields.Text(questions.PovertyField).Get(r.Equal), ",")
+	n, whole := listing.Count(roll, r.Collection, fields.Text(schema.HamletList).Get(r.Equal),
+		[]listing.Condition{{Field: listing.Poverty, Codes: classes}})
+	said := node.Textf("chưa rõ, vì chưa đủ danh sách", "unknown, because a list is missing")
+	if whole {
+		r.Total, said = &n.Found, node.Textf("rà soát %d", "review of %d", roll.Round)
+	} else if n.Found > 0 {
+		said = node.Textf("rà soát %d: ít nhất %d hộ, vì danh sách chưa đủ hoặc chưa khớp hết",
+			"review of %d: at least %d, because the lists are incomplete or not all matched", roll.Round, n.Found)
+	}
+	r.Suggested.Why.VI += " · " + said.VI
+	r.Suggested.Why.EN += " · " + said.EN
+	return nil
 }
 
 // shortSources returns the sources whose lists fall short of what a reading counts.

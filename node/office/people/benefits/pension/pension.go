@@ -9,6 +9,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/node/office/people/households"
@@ -77,6 +79,24 @@ func (r Rule) Reaches(born Birth, age int) string {
 		return ""
 	}
 	return day.AddDate(age, 0, 0).Format(time.DateOnly)
+}
+
+// AgeOn returns the highest age that a person [Rule.Reaches] by a day, or -1 if her birth isn't known or lies ahead.
+func (r Rule) AgeOn(born Birth, day string) int {
+	year, birthday := born.Year, r.YearOnly
+	if text, rest, isDay := strings.Cut(born.Day, "-"); isDay {
+		year, _ = strconv.Atoi(text) // 0 if it is malformed
+		birthday = rest
+	}
+	text, today, _ := strings.Cut(day, "-")
+	thisYear, err := strconv.Atoi(text)
+	if err != nil || year == 0 {
+		return -1
+	}
+	if birthday > today {
+		year++
+	}
+	return max(thisYear-year, -1)
 }
 
 // Period is a run of days with one rule.

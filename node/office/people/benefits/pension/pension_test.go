@@ -72,3 +72,18 @@ func TestImpossibleValuesAreRefused(t *testing.T) {
 		testkit.Refused(t, field, err, node.Invalid)
 	}
 }
+
+func TestAnAgeBeginsOnTheDayOnWhichItIsReached(t *testing.T) {
+	rule := Rule{YearOnly: "07-01"}
+	for _, born := range []Birth{{Day: "1948-02-29"}, {Day: "1950-01-01"}, {Day: "1950-12-31"}, {Year: 1950}} {
+		for day := time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC); day.Year() < 2029; day = day.AddDate(0, 0, 1) {
+			today := day.Format(time.DateOnly)
+			if age := rule.AgeOn(born, today); rule.Reaches(born, age) > today || rule.Reaches(born, age+1) <= today {
+				t.Fatalf("who was born in %v is %d on %s", born, age, today)
+			}
+		}
+	}
+	if age := rule.AgeOn(Birth{}, "2027-01-01"); age != -1 {
+		t.Errorf("somebody without a birth is %d", age)
+	}
+}

@@ -25,7 +25,11 @@ const notes: Record<string, string[]> = {
 export function useListSheets({ schema, collection }: CollectionProps, state: ListState) {
   const { t } = useWords(fieldsTexts, listTexts)
   const api = useApi()
-  const search = { ...toSearch(collection, { ...state, cursors: [] }), limit: 200 }
+  const search = {
+    ...toSearch(collection, { ...state, cursors: [] }),
+    limit: 200,
+    ...(collection.id === 'households' && { derived: true }),
+  }
   const read = useMutation({
     mutationFn: async (purpose: Purpose) => ({ purpose, page: await readAll(api, collection.id, search) }),
   })
@@ -34,7 +38,7 @@ export function useListSheets({ schema, collection }: CollectionProps, state: Li
   const rowOf = (record: Rec): SheetRow => ({
     hamlet: textOf(record, 'Thon'),
     name: record.title,
-    born: yearOfBirth(record),
+    born: typeof record.derived?.NamSinhChuHo === 'number' ? String(record.derived.NamSinhChuHo) : yearOfBirth(record),
     note: fields
       .flatMap((field) => {
         const text = valueText(schema, field, record.values[field.name], 'vi', t)

@@ -1,22 +1,25 @@
 // The tabs of Hộ dân: the review of benefits, and the lists of the three registers behind it.
-import { useSchema } from '../../../base/api/queries'
+import { useRights, useSchema } from '../../../base/api/queries'
 import { useWords } from '../../../base/i18n'
 import { firstState } from '../../../base/schema/search'
 import { navigate, paths } from '../../../base/ui/router'
 import { Tabs } from '../../../base/ui/Tabs'
 import { useListMemory } from '../../../feature/list/memory'
+import { usePensionCounts } from '../benefits/findings'
 import { benefitsPaths } from '../benefits/paths'
 import { benefitsFirstTexts } from '../benefits/texts.first'
-import { householdRegisters } from './registers'
 
-type Tab = 'review' | (typeof householdRegisters)[number]
+const order = ['households', 'residents', 'review', 'payments'] as const
+
+type Tab = (typeof order)[number]
 
 /** What she is searching for goes with her to another register's tab. */
 export function HouseholdTabs({ chosen, text }: { chosen: string; text: string }) {
   const { t } = useWords(benefitsFirstTexts)
   const { remember } = useListMemory()
   const collections = useSchema().data?.collections ?? []
-  const tabs: Tab[] = ['review', ...householdRegisters.filter((name) => collections.some(({ id }) => id === name))]
+  const tabs: Tab[] = order.filter((tab) => tab === 'review' || collections.some(({ id }) => id === tab))
+  const waiting = usePensionCounts(useRights().may('figures')).data?.waiting
   const choose = (tab: Tab) => {
     if (tab === chosen) return
     if (tab !== 'review' && text !== '') remember(tab, { ...firstState(), text })
@@ -28,6 +31,7 @@ export function HouseholdTabs({ chosen, text }: { chosen: string; text: string }
       options={tabs}
       chosen={tabs.find((tab) => tab === chosen)}
       words={(tab) => t(`benefits.tab.${tab}`)}
+      count={(tab) => (tab === 'review' && waiting) || undefined}
       choose={choose}
     />
   )
