@@ -191,7 +191,7 @@ var (
 func (f received) doubtsAbout(values map[string]any) (all []doubt) {
 	for _, field := range f.c.Fields {
 		area, _ := values[field.Name].(schema.Fixed)
-		if n := fields.Number(field.Name).Get(values); field.IsMoney() && n != 0 && n < leastDong {
+		if n := fields.Number(field.Name).Get(values); n != 0 && n < leastDong && field.IsMoney() {
 			all = append(all, doubt{field.Name, errOddAmount})
 		} else if f.form.ID == DamageForm && (area < 0 || area.Float() > plausibleHectares) {
 			all = append(all, doubt{field.Name, errOddArea})
