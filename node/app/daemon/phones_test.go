@@ -141,7 +141,7 @@ func TestHamletsFormsReachTheOfficeOnceOverARestoreAndByUSBDrive(t *testing.T) {
 		form.send()
 		form.reaches("province | false")
 	}
-	p.admin.sees("hamlet-dangers", "hamlets.0.hamlet hamlets.0.summary.en", "Nà Pồng | 2 missing")
+	p.admin.sees("hamlet-dangers", "hamlets.0.hamlet hamlets.0.summary.en", "Nà Pồng | 1 to 2 missing")
 	p.admin.sees("province/offices", "offices.0.attention.0.kind offices.0.attention.0.value", "hamlet-danger | 1")
 	p.setOnline(true, office)
 	delivered.isHeldBy(office)
