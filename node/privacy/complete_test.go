@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/office/people/handouts"
 	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/privacy/erasures"
@@ -62,7 +63,8 @@ func TestARequestOffersEveryRegistersRecordThatNamesHer(t *testing.T) {
 				for _, values := range placesToName(c) {
 					want[o.add(c.ID, withRequired(pack, c, values))] = slices.Collect(maps.Keys(values))
 				}
-				if c.Erasable() && len(placesToName(c)) == 0 {
+				// A signed sheet is found by its hand-out's entries, which has a test of its own.
+				if c.Erasable() && len(placesToName(c)) == 0 && c.ID != handouts.Sheets {
 					t.Errorf("%s has no field by which a citizen is found", c.ID)
 				}
 			}

@@ -64,7 +64,10 @@ func (s *Service) withHouseholds(ctx context.Context, p person, hits []hit) ([]h
 			followed = append(followed, hit{record: r, match: matches[resident], as: r.c.People()[0]})
 		}
 	})
-	return followed, err
+	if err != nil {
+		return nil, err
+	}
+	return s.withHandouts(ctx, followed)
 }
 
 // household returns the household as whose head a record names her.

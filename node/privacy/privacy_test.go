@@ -73,7 +73,12 @@ func newSerialOffice(t *testing.T) *office {
 }
 
 func (o *office) add(collection string, values map[string]any) string {
-	return collection + "/" + o.box.Create(collection, values).String()
+	save := engine.Save{Officer: "lan", Changes: []engine.Change{{Collection: collection, Values: values}}}
+	if c, known := o.cfg.Pack().Collection(collection); known {
+		save.Keeper = c.KeptBy
+	}
+	save.Class = crdt.ClassRecords
+	return collection + "/" + testkit.Must(o.box.Save(o.t.Context(), save))[0].String()
 }
 
 // dossier saves a finished dossier, with further fields and values in pairs.

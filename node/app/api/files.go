@@ -234,10 +234,13 @@ func (s *server) keep(ctx context.Context, c *schema.Collection, id crdt.RecordI
 	for _, file := range files {
 		items = append(items, file.Item())
 	}
-	officer := sessionOf(ctx).Officer.Name
-	_, err := s.Records.Save(ctx, engine.Save{Officer: officer, Class: crdt.ClassRecords, Changes: []engine.Change{
+	save := engine.Save{Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{
 		{Collection: c.ID, Record: &id, Seen: seen.Version, Values: map[string]any{f.Name: items}},
-	}})
+	}}
+	if c.Erasable() { // Its files are the officers', even if the program keeps its other fields.
+		save.Keeper = c.KeptBy
+	}
+	_, err := s.Records.Save(ctx, save)
 	return err
 }
 

@@ -8,8 +8,12 @@ import (
 	"github.com/vungxa/vungxa/node/office/people/duplicates"
 	"github.com/vungxa/vungxa/node/office/people/duplicates/review"
 	"github.com/vungxa/vungxa/node/office/people/households"
+}
+
+	"github.com/vungxa/vungxa/node/office/people/handouts"
 	"github.com/vungxa/vungxa/node/office/people/households/lists"
 	"github.com/vungxa/vungxa/node/office/people/residents"
+	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -61,6 +65,11 @@ func (d *Daemon) unsignedAnswers(ctx context.Context, caller route.Caller, v *en
 		return nil, nil
 	}
 	return d.pensions.UnsignedAnswers(ctx, caller, v)
+}
+
+func (d *Daemon) newHandouts() *handouts.Service {
+	desk := &reports.Desk{Engine: d.engine, Pack: d.Pack, Now: d.env().Now}
+	return &handouts.Service{Env: d.env(), Roll: d.roll, Affected: desk.Households}
 }
 
 // newBenefitCounts shows a province its communes' counts of people who are owed the social pension.

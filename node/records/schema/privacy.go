@@ -50,8 +50,11 @@ const KeeperReading = "reading"
 // personalKeepers keep fields that quote a record's values, or from which those could be guessed.
 var personalKeepers = []string{KeeperFiles, KeeperSlips, KeeperSteps, KeeperSignature, KeeperCorrections}
 
-// Erasable reports whether the collection is a register that officers write, and so may hold citizens' data.
-func (c *Collection) Erasable() bool { return c.KeptBy == "" && c.Place != PlaceSettings }
+// Erasable reports whether the collection may hold citizens' data: officers write it, or the program keeps it and the
+// pack has classified its texts.
+func (c *Collection) Erasable() bool {
+	return (c.KeptBy == "" || len(c.Privacy.NotPersonal) > 0) && c.Place != PlaceSettings
+}
 
 // People returns the fields of everyone whom a record names, beginning with the collection's own person.
 func (c *Collection) People() []PersonFields {

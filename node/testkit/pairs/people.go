@@ -8,7 +8,9 @@ import (
 	"github.com/vungxa/vungxa/node/testkit/testbook"
 )
 
-func peopleSubjects() []*subject { return []*subject{householdLists(), benefits(), duplicates()} }
+func peopleSubjects() []*subject {
+	return []*subject{householdLists(), benefits(), duplicates(), handouts()}
+}
 
 // family is a list of two residents in a hamlet of their own. Mai is old enough for the social pension.
 const family = `Họ và tên|Ngày sinh|Giới tính|Quan hệ|Thôn

@@ -84,6 +84,8 @@ var operationWords = map[string]node.Text{
 	"promised":        {VI: "Hồ sơ đổi hạn vì ngày nghỉ", EN: "Dossiers moved by a day off"},
 	"cash":            {VI: "Phí đã thu", EN: "Fees taken"},
 	"benefits":        {VI: "Rà soát trợ cấp", EN: "The review of benefits"},
+	"handouts":        {VI: "Các đợt cấp phát", EN: "Hand-outs"},
+	"handout":         {VI: "Danh sách cấp phát", EN: "A hand-out's list"},
 	"life-events":     {VI: "Khai sinh, khai tử", EN: "Births and deaths"},
 	"resident-search": {VI: "Nhân khẩu", EN: "Residents"},
 	"relief-list":     {VI: "Hộ bị thiệt hại", EN: "Households hit by a disaster"},

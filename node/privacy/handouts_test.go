@@ -1,0 +1,55 @@
+package privacy
+
+import (
+	"crypto/rand"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/office/people/benefits"
+	"github.com/vungxa/vungxa/node/office/people/handouts"
+	"github.com/vungxa/vungxa/node/office/people/households"
+	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/schema"
+	"github.com/vungxa/vungxa/node/testkit"
+)
+
+func TestAnErasureTakesHerNameFromAHandoutAndKeepsItsTotals(t *testing.T) {
+	o := newOffice(t)
+	_, resident, home, _ := o.head(number)
+	_, neighbour := o.copied(households.Households, households.Household{Head: "Vi Văn Bên", Hamlet: "Hạ"})
+	_, stranger := o.copied(households.Households, households.Household{Head: "Hà Văn Xa", Hamlet: "Đoài"})
+	env := part.Env{Unfiltered: o.box.Engine, Pack: o.cfg.Pack, Scope: o.cfg.OfficeScope, Now: o.Now, Rand: rand.Reader}
+	s := &handouts.Service{Env: env, Roll: benefits.New(benefits.Config{Env: env}).Roll}
+	in := handouts.NewHandout{Key: "key", Title: "Quà Tết", From: households.Households, Money: "600000"}
+	id := testkit.Must(s.Make(t.Context(), "Hoa", in, []string{home.String(), neighbour.String(), stranger.String()})).ID
+	for row, signer := range map[households.ID]string{home: "", neighbour: name, stranger: ""} {
+		pay := handouts.HandoutAction{Action: "pay", Rows: map[string]int64{row.String(): 1}, Receiver: signer}
+		testkit.Must(s.Act(t.Context(), "Hoa", id, pay))
+	}
+	sheets := map[string]string{}
+	for _, hamlet := range []string{"", "Hạ", "Đoài"} {
+		sheet := testkit.Must(s.Act(t.Context(), "Hoa", id, handouts.HandoutAction{Action: "sheet", Hamlet: hamlet})).ID
+		sheets[hamlet] = handouts.Sheets + "/" + sheet
+		record, file := o.record(sheets[hamlet]).ID, schema.File{Name: "ky.pdf", Type: "application/pdf", Size: 1}
+		testkit.Must(o.box.Save(t.Context(), engine.Save{Officer: "Hoa", Keeper: "handouts", Changes: []engine.Change{
+			{Collection: handouts.Sheets, Record: &record, Values: map[string]any{"TepDinhKem": []string{file.Item()}}},
+		}}))
+	}
+	before := testkit.Must(s.View(id))
+	equal(t, "her names before", strings.Count(asJSON(before), name), 2)
+
+	var offered []string
+	for _, c := range testkit.Must(o.Holdings(t.Context(), resident, seesAll)) {
+		offered = append(offered, c.Ref)
+	}
+	file := asJSON(testkit.Must(o.Extract(t.Context(), resident, offered, seesAll)))
+	equal(t, "her file has the amount", strings.Contains(file, "600.000"), true)
+	check(t, o.erase("theo đơn", offered...))
+	after := testkit.Must(s.View(id))
+	equal(t, "her names after", strings.Count(asJSON(after), name), 0)
+	equal(t, "the totals", after.Totals, before.Totals)
+	for hamlet, stays := range map[string]bool{"": false, "Hạ": false, "Đoài": true} {
+		equal(t, "the sheet of "+hamlet, o.record(sheets[hamlet]).Values["TepDinhKem"] != nil, stays)
+	}
+}
