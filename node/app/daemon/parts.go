@@ -153,7 +153,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(all, func() *exports.Printer { return d.newPrinter(fees()) }),
 		part.Wired(office, d.newReading),
 		part.Wired(office, d.newBenefits).If(keepsHouseholds),
-		part.Wired(office, d.newHandouts).If(keepsHouseholds),
+		part.Wired(office, d.newGifts).If(keepsHouseholds),
 		part.Wired(office, d.newScores),
 		part.Plain(office, reportsapi.OfficePart),
 		part.Wired(office, d.newDuplicateReview),

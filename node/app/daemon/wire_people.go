@@ -7,10 +7,8 @@ import (
 	"github.com/vungxa/vungxa/node/office/people/benefits"
 	"github.com/vungxa/vungxa/node/office/people/duplicates"
 	"github.com/vungxa/vungxa/node/office/people/duplicates/review"
-	"github.com/vungxa/vungxa/node/office/people/households"
-}
-
 	"github.com/vungxa/vungxa/node/office/people/handouts"
+	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/office/people/households/lists"
 	"github.com/vungxa/vungxa/node/office/people/residents"
 	"github.com/vungxa/vungxa/node/office/reports"
@@ -67,7 +65,8 @@ func (d *Daemon) unsignedAnswers(ctx context.Context, caller route.Caller, v *en
 	return d.pensions.UnsignedAnswers(ctx, caller, v)
 }
 
-func (d *Daemon) newHandouts() *handouts.Service {
+// newGifts keeps the hand-outs of gifts and relief.
+func (d *Daemon) newGifts() *handouts.Service {
 	desk := &reports.Desk{Engine: d.engine, Pack: d.Pack, Now: d.env().Now}
 	return &handouts.Service{Env: d.env(), Roll: d.roll, Affected: desk.Households}
 }

@@ -37,5 +37,8 @@ func addHouseholds(ctx context.Context, office *daemon.Daemon, scope crdt.Scope,
 	if err == nil {
 		_, err = households.Save(ctx, office.Engine(), office.Pack(), sample.Registrar, changes...)
 	}
-	return err
+	if err != nil {
+		return err
+	}
+	return addHandout(ctx, office, scope, now)
 }

@@ -79,10 +79,13 @@ async function printRelief({ page }) {
   await submit(page, 'Lưu')
   await page.getByText(/2 hộ, hỗ trợ 10\.000\.000 đồng/).waitFor()
   await accessible(page, 'affected households')
-  await press(page, 'In, Excel')
-  await page.getByRole('menuitem').first().click()
+  await press(page, 'Lập đợt cấp phát')
+  await input(page, 'title').fill('Cứu trợ')
+  await page.getByLabel('Chưa phát, sẽ phát trong đợt này').check()
+  await submit(page, 'Lưu')
+  await press(page, 'In danh sách ký')
   const row = page.locator('[data-paper] tr', { hasText: 'Lò Văn Hòa' })
-  assert.match(await row.textContent(), /1961Hộ nghèoNgười mất tích: 1\D+55\.000\.000$/)
+  assert.match(await row.textContent(), /196155\.000\.000Người nhận: …/) // One of the household is missing.
   assert.match(await page.locator('[data-paper]').textContent(), /CỘNG HÒA XÃ HỘI.*bằng chữ\): Mười triệu đồng\./)
 }
 

@@ -72,10 +72,10 @@ type (
 // Routes returns the feature's routes.
 func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagPeople, route.Office,
-		route.New(route.Get("/handouts", schema.SeeResidents, "handouts", "All hand-outs, without their rows."),
+		route.New(route.Get("/handouts", schema.SeeResidents, "handout-list", "All hand-outs, without their rows."),
 			func(context.Context, route.Caller, *struct{}) (Handouts, error) { return s.List() }),
-		route.New(route.Get("/handouts/{id}", schema.SeeResidents, "handout", "A hand-out with its rows and totals."),
-			func(_ context.Context, _ route.Caller, in *idInput) (Handout, error) { return s.View(in.ID) }),
+		route.New(route.Get("/handouts/{id}", schema.SeeResidents, "handout-view", "A hand-out with its rows."),
+			func(_ context.Context, _ route.Caller, in *idInput) (HandoutView, error) { return s.View(in.ID) }),
 		route.New(route.Post("/handouts", schema.Write, "make-handout",
 			"Make a hand-out of a list. It also needs the right residents."),
 			func(ctx context.Context, caller route.Caller, in *struct{ Body NewHandout }) (HandoutSaved, error) {

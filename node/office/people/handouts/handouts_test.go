@@ -36,7 +36,7 @@ type machine struct {
 
 func newMachine(t *testing.T, world *testkit.World, n *testkit.Node, officer string) *machine {
 	pack := func() *schema.Pack { return testkit.Pack(t) }
-	env := part.Env{Unfiltered: n.Engine, Pack: pack, Scope: n.Log().Scope, Now: world.Now, Rand: rand.Reader}
+	env := part.Env{Unfiltered: n.Engine, Pack: pack, Scope: "c/" + commune, Now: world.Now, Rand: rand.Reader}
 	merges := duplicates.New(n.Engine, pack)
 	s := &Service{Env: env, Roll: benefits.New(benefits.Config{Env: env, Duplicates: merges}).Roll}
 	s.Affected = func(ctx context.Context, day string) (damages.List, damages.Disaster, error) {
@@ -105,7 +105,7 @@ func withOneRow(t *testing.T) (a, b *machine) {
 
 const an = "Lò Thị An"
 
-func (m *machine) view() Handout { return testkit.Must(m.View(m.id)) }
+func (m *machine) view() HandoutView { return testkit.Must(m.View(m.id)) }
 
 func (m *machine) row(name string) HandoutRow {
 	m.t.Helper()
@@ -460,7 +460,7 @@ func TestHandoutsStayInTheirOffice(t *testing.T) {
 func BenchmarkTwelveThousandPeople(b *testing.B) {
 	world := testkit.NewWorld(b)
 	n, roll := world.Box(commune), &households.Roll{People: map[households.ID]*households.Person{}}
-	env := part.Env{Unfiltered: n.Engine, Scope: n.Log().Scope, Now: world.Now, Rand: rand.Reader}
+	env := part.Env{Unfiltered: n.Engine, Scope: "c/" + commune, Now: world.Now, Rand: rand.Reader}
 	env.Pack = func() *schema.Pack { return testkit.Pack(b) }
 	s := &Service{Env: env, Roll: func() (*households.Roll, error) { return roll, nil }}
 	var list []string
@@ -479,7 +479,7 @@ func BenchmarkTwelveThousandPeople(b *testing.B) {
 	for i := 0; b.Loop(); i++ {
 		in, pay := gifts, HandoutAction{Action: "pay", Rows: map[string]int64{}}
 		in.From, in.Key = households.Residents, fmt.Sprint(i)
-		var view Handout
+		var view HandoutView
 		timed("s/make", func() { view.ID = testkit.Must(s.Make(b.Context(), "Hoa", in, list)).ID })
 		timed("s/view", func() { view = testkit.Must(s.View(view.ID)) })
 		for _, r := range view.Hamlets[0].Rows {

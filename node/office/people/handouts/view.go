@@ -13,11 +13,11 @@ import (
 
 // Handouts lists an office's hand-outs.
 type Handouts struct {
-	Items []Handout `json:"items" nullable:"false" doc:"The newest first."`
+	Items []HandoutView `json:"items" nullable:"false" doc:"The newest first."`
 }
 
-// Handout is all that the screen, the paper and Excel show.
-type Handout struct {
+// HandoutView is all that the screen, the paper and Excel show.
+type HandoutView struct {
 	ID      string `json:"id"`
 	Version int    `json:"version"`
 	Title   string `json:"title"`
@@ -61,6 +61,7 @@ type HandoutHamlet struct {
 	Name   string        `json:"name"`
 	Totals HandoutTotals `json:"totals"`
 	Rows   []HandoutRow  `json:"rows" nullable:"false" doc:"By given name."`
+	Sheets []string      `json:"sheets,omitempty" doc:"The records with its signed sheets: several after a merger."`
 }
 
 // HandoutRow is one household or person.
@@ -96,12 +97,12 @@ type HandoutEntry struct {
 }
 
 // View returns a hand-out with its rows.
-func (s *Service) View(id string) (Handout, error) {
+func (s *Service) View(id string) (HandoutView, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	v, err := s.survey(id)
 	if err != nil {
-		return Handout{}, err
+		return HandoutView{}, err
 	}
 	h, byHamlet := v.summary(), map[string][]*row{}
 	byName, _ := s.collection(Entries).Field("TenNguoiNhan")
@@ -109,12 +110,20 @@ func (s *Service) View(id string) (Handout, error) {
 	for _, r := range v.rows {
 		byHamlet[r.hamlet], keys[r] = append(byHamlet[r.hamlet], r), byName.SortKey(v.heads[r.id].name)
 	}
+	sheets := map[string][]string{}
+	err = s.Unfiltered.EachRecord(Sheets, func(sheet crdt.RecordID, _ int64, values map[string]any) error {
+		if code := s.Pack().Successors.Hamlets.Successor(text(values, FieldHamlet)); values[FieldHandout] == id {
+			sheets[code] = append(sheets[code], sheet.String())
+		}
+		return nil
+	})
 	for code, rows := range byHamlet {
 		slices.SortFunc(rows, func(a, b *row) int {
 			return cmp.Or(bytes.Compare(keys[a], keys[b]), cmp.Compare(v.heads[a.id].born, v.heads[b.id].born),
 				cmp.Compare(a.id, b.id))
 		})
 		hamlet := HandoutHamlet{Code: code, Name: households.HamletName(s.Pack(), code), Totals: v.totals(rows)}
+		hamlet.Sheets = sheets[code]
 		for _, r := range rows {
 			hamlet.Rows = append(hamlet.Rows, v.show(r))
 		}
@@ -123,14 +132,14 @@ func (s *Service) View(id string) (Handout, error) {
 	slices.SortFunc(h.Hamlets, func(a, b HandoutHamlet) int {
 		return cmp.Or(bytes.Compare(collation.NumericKey(a.Name), collation.NumericKey(b.Name)), cmp.Compare(a.Code, b.Code))
 	})
-	return h, nil
+	return h, err
 }
 
 // List returns all hand-outs without their hamlets.
 func (s *Service) List() (Handouts, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	all, made := Handouts{Items: []Handout{}}, map[string]int64{}
+	all, made := Handouts{Items: []HandoutView{}}, map[string]int64{}
 	err := s.Unfiltered.EachRecord(Collection, func(id crdt.RecordID, madeMS int64, _ map[string]any) error {
 		made[id.String()] = madeMS
 		return nil
@@ -142,14 +151,14 @@ func (s *Service) List() (Handouts, error) {
 		}
 		all.Items = append(all.Items, v.summary())
 	}
-	slices.SortFunc(all.Items, func(a, b Handout) int {
+	slices.SortFunc(all.Items, func(a, b HandoutView) int {
 		return cmp.Or(cmp.Compare(made[b.ID], made[a.ID]), cmp.Compare(a.ID, b.ID))
 	})
 	return all, err
 }
 
-func (v *survey) summary() Handout {
-	return Handout{
+func (v *survey) summary() HandoutView {
+	return HandoutView{
 		ID: v.id, Version: len(v.all), Title: text(v.values, "Ten"), Day: text(v.values, "Ngay"),
 		People: v.flag("TheoNguoi"), Goods: text(v.values, "Hang"), Unit: text(v.values, "DonVi"),
 		Begun: len(ofKind(v.all, paid)) > 0, Closed: len(v.closings()) > 0, Hamlets: []HandoutHamlet{},

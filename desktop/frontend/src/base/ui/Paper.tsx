@@ -74,3 +74,19 @@ export function PrintOnce({ children, onPrinted }: { children: ReactNode; onPrin
   usePrintOnce(onPrinted)
   return <OnPaper>{children}</OnPaper>
 }
+
+/** The places to sign below a printed table. */
+export function Signers({ titles }: { titles: string[] }) {
+  return (
+    <div className={css.signers}>
+      <p>Ngày …… tháng …… năm ………</p>
+      {titles.map((title) => (
+        <div key={title}>
+          <b>{title}</b>
+          <br />
+          <i>(Ký, ghi rõ họ tên)</i>
+        </div>
+      ))}
+    </div>
+  )
+}

@@ -12,6 +12,7 @@ import { conclusions } from '../record/conclusions'
 import { showCount } from '../../base/format/number'
 import { CommunesBehind } from '../../office/registers/definitions/CommunesBehind'
 import { benefitsFirstTexts } from '../../office/people/benefits/texts.first'
+import { MakeButton } from '../../office/people/handouts/MakeButton'
 import { HouseholdTabs } from '../../office/people/households/HouseholdTabs'
 import { isHouseholdRegister } from '../../office/people/households/registers'
 import { useSeesResidents } from '../../office/people/households/rights'
@@ -80,6 +81,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
     !readOnly &&
     collection.retired !== true &&
     !collection.fields.some(({ link, required }) => required && link !== undefined)
+  const from = collection.id
   const create = () => navigate(paths.new(collection.id))
   const rows = useRef<HTMLDivElement>(null)
   useShortcuts({ ...useRowKeys(rows), ...(mayCreate ? { n: create } : {}) })
@@ -146,6 +148,9 @@ export function ListPage({ schema, collection }: CollectionProps) {
           <BookButton collection={collection} />
           {state.deleted ? <ExportDeleted {...pack} /> : selected.length === 0 && <ListMenu {...pack} state={state} />}
           {collection.id === provinceDocuments && <IssueButton {...pack} />}
+          {mayCreate && !state.deleted && (from === 'households' || from === 'residents') && (
+            <MakeButton list={{ from, search, only: selected }} n={selected.length || (found.data?.total ?? 0)} />
+          )}
           {mayCreate && (
             <Button onClick={create} rightSection={<kbd aria-hidden>n</kbd>} aria-keyshortcuts="n">
               {t(receives(collection) ? 'list.receive' : 'list.new')}

@@ -17,7 +17,7 @@ export function useMenuRows({ at, open, may, counted }: MenuContext): MenuRow[] 
       to: benefitsPaths.households,
       label: t('benefits.menu'),
       hint: t('benefits.menuHint'),
-      current: at('households') || (!at('person') && isHouseholdRegister(open)),
+      current: at('households') || at('handouts') || (!at('person') && isHouseholdRegister(open)),
       ...counted(findings),
     },
   ]

@@ -5,7 +5,14 @@ export default {
   benefits: {
     menu: 'Households',
     menuHint: 'Who is old enough and has no pension, and who has died and is still paid',
-    tab: { review: 'Benefits to review', households: 'Households', residents: 'People', payments: 'Payments' },
+    tab: {
+      review: 'Benefits to review',
+      households: 'Households',
+      residents: 'People',
+      payments: 'Payments',
+      handouts: 'Hand-outs',
+    },
+    makeHandout: 'Make a hand-out',
     found: 'People on the list of households',
     about: 'Birth, hamlet and household',
     nobodyFound: 'Nobody like that is on the list of households.',

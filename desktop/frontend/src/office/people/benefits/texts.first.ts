@@ -4,7 +4,14 @@ export const benefitsFirstTexts = defineTexts({
   benefits: {
     menu: 'Hộ dân',
     menuHint: 'Hộ, nhân khẩu và rà soát trợ cấp',
-    tab: { review: 'Rà soát trợ cấp', households: 'Hộ', residents: 'Nhân khẩu', payments: 'Chi trả' },
+    tab: {
+      review: 'Rà soát trợ cấp',
+      households: 'Hộ',
+      residents: 'Nhân khẩu',
+      payments: 'Chi trả',
+      handouts: 'Cấp phát',
+    },
+    makeHandout: 'Lập đợt cấp phát',
     person: 'Họ và tên',
     reason: 'Lý do',
     actions: 'Việc cần làm',

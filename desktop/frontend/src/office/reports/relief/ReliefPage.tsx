@@ -1,4 +1,4 @@
-// The households that one disaster has hit. They offer its report their numbers, and make the relief list.
+// The households that one disaster has hit. They offer its report their numbers, and can start a hand-out.
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
@@ -15,7 +15,6 @@ import { toExport } from '../../../base/ui/columns'
 import { ExportMenu, type Offer } from '../../../base/ui/ExportMenu'
 import { Note } from '../../../base/ui/Note'
 import { Loaded, Page } from '../../../base/ui/Page'
-import { PrintOnce } from '../../../base/ui/Paper'
 import { Link, navigate, paths } from '../../../base/ui/router'
 import { Table, type Column } from '../../../base/ui/Table'
 import { SearchBox } from '../../../feature/list/SearchBox'
@@ -25,7 +24,7 @@ import { DamageDialog } from './DamageDialog'
 import { PickDialog } from './PickDialog'
 import { damageFields, damages, sumOf, useTexts, type Pack } from './relief'
 import css from './relief.module.css'
-import { ReliefSheets } from './ReliefSheets'
+import { MakeButton } from '../../people/handouts/MakeButton'
 import { type AffectedHousehold, type ReliefList, reportsCalls } from '../calls'
 import { inboxPaths } from '../../registers/inbox/paths'
 import { reportsPaths } from '../paths'
@@ -59,7 +58,6 @@ function Households({ pack, list, report }: { pack: Pack; list: ReliefList; repo
   const [selected, select] = useState<string[]>([])
   const [editing, setEditing] = useState<Row[] | null>(null)
   const [picking, setPicking] = useState(false)
-  const [printing, setPrinting] = useState(false)
   const all = list.households.map((home) => ({ ...home, title: text(home, 'ChuHo') || t('relief.erased') }))
   useChosenDraft(list.day, all, setEditing)
   const shown = all.filter((row) => hasTyped(`${row.title} ${row.hamlet} ${describe(row, damageFields)}`, typed))
@@ -79,7 +77,13 @@ function Households({ pack, list, report }: { pack: Pack; list: ReliefList; repo
           title={title}
           offers={[{ name: t('sheets.thisList'), make }]}
           scope={chosen.length > 0 ? t('relief.only', { n: chosen.length }) : undefined}
-          onPrint={() => setPrinting(true)}
+        />
+      )}
+      {writes && (
+        <MakeButton
+          list={{ from: damages, report, only: chosen.map(({ id }) => id) }}
+          n={leaving.length}
+          hasStored={leaving.some(({ values }) => Boolean(values.HoTro) || Boolean(values.Gao))}
         />
       )}
       {writes && (
@@ -142,11 +146,6 @@ function Households({ pack, list, report }: { pack: Pack; list: ReliefList; repo
         />
       )}
       {picking && <PickDialog pack={pack} list={list} close={() => setPicking(false)} />}
-      {printing && (
-        <PrintOnce onPrinted={() => setPrinting(false)}>
-          <ReliefSheets pack={pack} day={list.day} homes={leaving} total={all.length} />
-        </PrintOnce>
-      )}
     </Page>
   )
 }

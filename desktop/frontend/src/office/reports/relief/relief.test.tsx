@@ -10,7 +10,6 @@ import { boat, boats, field, schema } from '../../../testkit/pack'
 import { draw, fakeApi } from '../../../testkit/render'
 import { DamageDialog } from './DamageDialog'
 import { ReliefPage } from './ReliefPage'
-import { ReliefSheets } from './ReliefSheets'
 import { maxBatch } from '../../registers/batch/calls'
 import type { AffectedHousehold } from '../calls'
 
@@ -93,11 +92,6 @@ it('selects more rows than fit in a batch', async () => {
   expect(select).toHaveBeenCalledWith(many.map(({ id }) => id))
 })
 
-it('says on paper that a selection is a part, and that an erased row may be a duplicate', async () => {
-  await draw(<ReliefSheets pack={pack} day={day} homes={[home('')]} total={3} />)
-  expect(document.body.textContent).toMatch(/Trích 1 trong 3 hộ.*có thể trùng dòng khác/)
-})
-
 const dialogOf = (homes: AffectedHousehold[]) => (
   <DamageDialog pack={pack} day={day} homes={homes} listed={homes} onSaved={vi.fn()} close={vi.fn()} />
 )
@@ -150,23 +144,4 @@ it('shows a differing zero and each note, and saves both notes when it settles',
   save()
   const values = { ...both, Gao: 15 }
   await waitFor(() => expect(change).toHaveBeenCalledWith('damages', 'b', { version: 'opened', values }))
-})
-
-it.each([
-  ['GhiChu', false],
-  ['MatTich', true],
-])('doubts the figures on paper if %s differs: %s', async (name, doubts) => {
-  await draw(<ReliefSheets pack={pack} day={day} homes={[{ ...home('Hòa'), differing: [name] }]} total={1} />)
-  expect(screen.queryByText(/chưa thống nhất/) !== null).toBe(doubts)
-})
-
-it('marks on paper every sum that includes disputed money, and shows disputed casualties as a range', async () => {
-  const ranges = { Chet: { value: 2, low: 1, high: 2 } }
-  const disputed = { ...home('Hòa'), values: { HoTro: 4e7, Chet: 2 }, differing: ['HoTro', 'Chet'], ranges }
-  const settled = { ...home('Chu'), hamlet: 'Bản Mới', values: { HoTro: 5e6 } }
-  await draw(<ReliefSheets pack={pack} day={day} homes={[disputed, settled]} total={2} />, { api: fakeApi() })
-  const [summary, first, second] = [...document.querySelectorAll('[data-sheet]')].map((sheet) => sheet.textContent)
-  expect(summary).toMatch(/45\.000\.000 \(chưa chốt\).*Bốn mươi lăm triệu đồng\. Số tiền này chưa chốt/)
-  expect(first).toContain('1 đến 2')
-  expect(second).not.toContain('chưa chốt')
 })

@@ -1,4 +1,4 @@
-// What the list of affected households, its dialogs and its printed sheets share.
+// What the list of affected households and its dialogs share.
 import type { Collection, Schema, Values } from '../../../base/api/types'
 import { useWords } from '../../../base/i18n'
 import { findField } from '../../../base/schema/fields'
@@ -22,14 +22,14 @@ export const sumOf = (homes: AffectedHousehold[], field: string) =>
 
 export const damageFields = 'Chet MatTich BiThuong Nha SoTan Lua HoaMau Ao GiaSuc GiaCam'.split(' ')
 
-/** Writes out a household's or an entry's values. Paper is in Vietnamese, whatever the page's language. */
-export function useTexts({ schema, collection }: Pack, onPaper = false) {
+/** Writes out a household's or an entry's values. */
+export function useTexts({ schema, collection }: Pack) {
   const words = useWords(fieldsTexts, reportsTexts)
-  const language = onPaper ? 'vi' : words.language
+  const { language } = words
   const heading = (name: string) => findField(collection, name)?.label[language] ?? name
   const text = (of: { values: unknown } & Pick<AffectedHousehold, 'ranges'>, name: string) => {
     const range = of.ranges?.[name]
-    if (range) return words.t('reports.storm.range', { ...range, lng: language })
+    if (range) return words.t('reports.storm.range', { ...range })
     const field = findField(collection, name)
     return (field && valueText(schema, field, valuesOf(of)[name], language, words.t)) ?? ''
   }

@@ -1,0 +1,4 @@
+export const handoutsPaths = {
+  handouts: '/handouts',
+  handout: (id: string) => `/handouts/${id}`,
+}
