@@ -73,12 +73,7 @@ func newSerialOffice(t *testing.T) *office {
 }
 
 func (o *office) add(collection string, values map[string]any) string {
-	save := engine.Save{Officer: "lan", Changes: []engine.Change{{Collection: collection, Values: values}}}
-	if c, known := o.cfg.Pack().Collection(collection); known {
-		save.Keeper = c.KeptBy
-	}
-	save.Class = crdt.ClassRecords
-	return collection + "/" + testkit.Must(o.box.Save(o.t.Context(), save))[0].String()
+	return collection + "/" + o.box.Create(collection, values).String()
 }
 
 // dossier saves a finished dossier, with further fields and values in pairs.

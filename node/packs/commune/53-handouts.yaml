@@ -72,7 +72,7 @@ collections:
     title: Thon
     columns: [Thon]
     sort: {field: Thon}
-    privacy: {not_personal: [Dot], disclosed: [Thon], reusable: true}
+    privacy: {personal: [TepDinhKem], not_personal: [Dot], disclosed: [Thon], reusable: true}
     fields:
       - {id: 1, name: Dot, label: {vi: Đợt cấp phát, en: Hand-out}, type: text, max: 64}
       - {id: 2, name: Thon, label: {vi: "Thôn, tổ dân phố", en: Hamlet}, type: code, list: Thon, sortable: true}

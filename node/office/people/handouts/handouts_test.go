@@ -305,7 +305,7 @@ func TestAPaymentKeepsItsAmount(t *testing.T) {
 	a.refuses(node.Invalid, HandoutAction{Action: "change", Money: "900000"}, an)
 	b.act(HandoutAction{Action: "change", Money: "900000"}, an) // She doesn't know that paying has begun.
 	a.sync(b)
-	a.expect(an, 600_000, 600_000, "paid_other")
+	a.expect(an, 600_000, 600_000, "paid_differs")
 	a.do("keep", an)
 	a.expect(an, 600_000, 600_000)
 
@@ -324,7 +324,7 @@ func TestTicksOfDifferentAmountsNeedAChoice(t *testing.T) {
 	b.act(HandoutAction{Action: "change", Money: "900000"}, an)
 	b.do("pay", an)
 	a.sync(b)
-	a.expect(an, 600_000, 1_500_000, "ticked_twice", "paid_other")
+	a.expect(an, 600_000, 1_500_000, "ticked_twice", "paid_differs")
 	a.refuses(node.Invalid, HandoutAction{Action: "one"}, an)
 	a.act(HandoutAction{Action: "one", Tick: a.tickOf("Đức", an)}, an)
 	a.expect(an, 900_000, 900_000)

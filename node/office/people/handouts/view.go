@@ -61,7 +61,7 @@ type HandoutHamlet struct {
 	Name   string        `json:"name"`
 	Totals HandoutTotals `json:"totals"`
 	Rows   []HandoutRow  `json:"rows" nullable:"false" doc:"By given name."`
-	Sheets []string      `json:"sheets,omitempty" doc:"The records with its signed sheets: several after a merger."`
+	Sheets []string      `json:"sheets,omitempty" nullable:"false" doc:"The records with its signed sheets: several after a merger."`
 }
 
 // HandoutRow is one household or person.
@@ -79,7 +79,7 @@ type HandoutRow struct {
 	Due      HandoutAmount  `json:"due"`
 	Low      HandoutAmount  `json:"low"`
 	High     HandoutAmount  `json:"high"`
-	Warnings []string       `json:"warnings,omitempty" enum:"ticked_twice,changed_apart,late,paid_removed,paid_other,all_taken_back,died,left,unlisted,casualty,nobody,nothing,twice"`
+	Warnings []string       `json:"warnings,omitempty" enum:"ticked_twice,changed_apart,late,paid_removed,paid_differs,all_taken_back,died,left,unlisted,casualty,nobody,nothing,twice"`
 	History  []HandoutEntry `json:"history,omitempty" doc:"Left out while the row is as it was made."`
 }
 

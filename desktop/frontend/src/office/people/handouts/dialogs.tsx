@@ -104,7 +104,7 @@ export function FilesDialog({ handout, first, writes, close }: Props & { first: 
   const { t } = useWords(handoutsTexts)
   const api = useApi(handoutsCalls)
   const [hamlet, setHamlet] = useState(first ?? handout.hamlets[0]?.code ?? '')
-  const { sheets = [] } = handout.hamlets.find(({ code }) => code === hamlet) ?? {}
+  const sheets = handout.hamlets.find(({ code }) => code === hamlet)?.sheets ?? []
   // The record that takes the files is made when it is first needed. Asking again changes nothing.
   const made = useQuery({
     queryKey: ['handout-sheet', handout.id, hamlet],

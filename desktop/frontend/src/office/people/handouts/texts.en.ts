@@ -78,7 +78,7 @@ export default {
       changed_apart: 'Two machines changed it differently',
       late: 'An entry arrived after closing',
       paid_removed: 'Paid, but removed from the list',
-      paid_other: 'The payment differs from the share',
+      paid_differs: 'The payment differs from the share',
       all_taken_back: 'Each machine took one tick back, so none is left',
       died: 'The recipient has died',
       left: 'The recipient has left',

@@ -78,7 +78,7 @@ export const handoutsTexts = defineTexts({
       changed_apart: 'Hai máy sửa khác nhau',
       late: 'Có lần ghi về sau khi khóa đợt',
       paid_removed: 'Đã phát, nhưng đã bỏ khỏi danh sách',
-      paid_other: 'Số đã phát khác số được cấp',
+      paid_differs: 'Số đã phát khác số được cấp',
       all_taken_back: 'Mỗi máy hủy một lần ghi, nên không còn lần nào',
       died: 'Người nhận đã mất',
       left: 'Người nhận đã chuyển đi',
