@@ -129,7 +129,7 @@ func (n *Node) Receipt(scope crdt.Scope) *identity.Receipt {
 func (n *Node) Write(change engine.Change) crdt.RecordID {
 	n.world.t.Helper()
 	save := engine.Save{Officer: "lan", Class: crdt.ClassRecords, Changes: []engine.Change{change}}
-	if c, known := n.config.Pack.Collection(change.Collection); known && c.Erasable() {
+	if c, known := cmp.Or(n.config.Pack, Pack(n.world.t)).Collection(change.Collection); known && c.Erasable() {
 		save.Keeper = c.KeptBy // Tests of erasure fill every register that may name a citizen.
 	}
 	ids, err := n.Save(n.world.t.Context(), save)

@@ -16,6 +16,7 @@ func TestAHandoutTakesAWholeListAndNeedsTheRightToHouseholds(t *testing.T) {
 		service := &handouts.Service{Env: env, Roll: benefits.New(benefits.Config{Env: env}).Roll}
 		c.Routes = append(c.Routes, service.Routes()...)
 	})
+	o.doc = describeRoutes(Config{Routes: append(describedFeatures(), new(handouts.Service).Routes()...)})
 	lan := o.signIn("lan")
 	hoa := lan.specialist(fieldValues{"sees_residents": true})
 	for _, head := range []string{"Lý A Chứ", "Lý A Dế", "Mùa A Sính"} {
