@@ -6,7 +6,7 @@
 // screen, the paper and Excel their numbers.
 //
 // An entry refers to a citizen's record and doesn't copy her name. So an erasure of that record reaches every hand-out,
-// also one that another machine has made meanwhile, and a release that doesn't know these registers has no name to show.
+// also one that another machine has made meanwhile, or that the erasing machine's release doesn't know.
 package handouts
 
 import (

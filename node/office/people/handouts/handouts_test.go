@@ -394,8 +394,12 @@ func TestWarningsFollowTodaysResidents(t *testing.T) {
 func TestADisastersStoredAmountsConvertOnlyAsSheSays(t *testing.T) {
 	a := newOffice(t)
 	const day = "2026-11-20"
-	a.node.Create(damages.Collection, map[string]any{"ChuHo": an, "Ngay": day, "HoTro": int64(5e6), "Gao": int64(30)})
-	a.node.Create(damages.Collection, map[string]any{"ChuHo": "Lò Văn Ba", "Ngay": day, "SoKhau": int64(3), "Chet": int64(1)})
+	a.node.Create(damages.Collection, map[string]any{
+		"ChuHo": an, "Ngay": day, "Thon": "Nà Pò", "HoTro": int64(5e6), "Gao": int64(30),
+	})
+	a.node.Create(damages.Collection, map[string]any{
+		"ChuHo": "Lò Văn Ba", "Ngay": day, "Thon": "na po", "SoKhau": int64(3), "Chet": int64(1),
+	})
 	in := gifts
 	in.From, in.Report = damages.Collection, day
 	_, err := a.Make(t.Context(), "Hoa", in, nil)
@@ -407,12 +411,15 @@ func TestADisastersStoredAmountsConvertOnlyAsSheSays(t *testing.T) {
 		a.make(in)
 		same(t, stored, [2]HandoutAmount{a.view().Totals.Planned, a.view().Totals.Low}, want)
 		a.expect("Lò Văn Ba", 0, 0, "casualty")
+		same(t, "the sheets for two spellings of a hamlet", len(a.view().Hamlets), 1)
 	}
 }
 
 func TestBadAmountsAreRefused(t *testing.T) {
 	a, _ := withOneRow(t)
-	for _, in := range []HandoutAction{{Money: "-1"}, {Money: "1,5"}, {Money: "nhiều"}, {Quantity: "-2"}, {Money: "99000000000"}} {
+	for _, in := range []HandoutAction{
+		{Money: "-1"}, {Money: "1,5"}, {Money: "nhiều"}, {Quantity: "-2"}, {Money: "99000000000"},
+	} {
 		in.Action = "change"
 		a.refuses(node.Invalid, in, an)
 	}

@@ -190,7 +190,11 @@ func (s *Service) affected(
 	if err != nil {
 		return nil, err
 	}
-	taken := map[string]bool{}
+	taken, codes := map[string]bool{}, map[string]string{} // The list has one name for a hamlet's spellings.
+	for _, item := range s.Pack().CodeLists[schema.HamletList].Items {
+		code := s.Pack().Successors.Hamlets.Successor(item.Code)
+		codes[households.HamletName(s.Pack(), code)] = code
+	}
 	for _, home := range list.Households {
 		v, first := home.Values, home.Entries[0].ID.String()
 		if len(only) > 0 && !slices.Contains(only, first) {
@@ -202,7 +206,7 @@ func (s *Service) affected(
 		} else if taken[e.row] { // Two households were merged since. Each keeps its amounts, and both get a warning.
 			e.row = first
 		}
-		taken[e.row], e.damage, e.hamlet = true, first, cmp.Or(text(v, FieldHamlet), e.hamlet)
+		taken[e.row], e.damage, e.hamlet = true, first, cmp.Or(codes[home.Hamlet], home.Hamlet, e.hamlet)
 		e.people = cmp.Or(fields.Number("SoKhau").Get(v), e.people)
 		e.amount = b.due(e.people)
 		stored := amount{fields.Number("HoTro").Get(v), schema.Fixed(fields.Number("Gao").Get(v)) * schema.FixedOne}

@@ -61,7 +61,7 @@ type HandoutHamlet struct {
 	Name   string        `json:"name"`
 	Totals HandoutTotals `json:"totals"`
 	Rows   []HandoutRow  `json:"rows" nullable:"false" doc:"By given name."`
-	Sheets []string      `json:"sheets,omitempty" nullable:"false" doc:"The records with its signed sheets: several after a merger."`
+	Sheets []string      `json:"sheets,omitempty" nullable:"false" doc:"The records with its signed sheets."`
 }
 
 // HandoutRow is one household or person.

@@ -217,7 +217,8 @@ func (v *survey) warn(r *row, twins []string) {
 	add(r.isUnsettled(), "ticked_twice")
 	add(r.disputed, "changed_apart")
 	add(len(late) > 0, "late", ids(late))
-	add(len(differing) > 0, map[bool]string{true: "paid_removed", false: "paid_differs"}[r.removed], ids(differing), r.amount)
+	add(len(differing) > 0 && r.removed, "paid_removed", ids(differing))
+	add(len(differing) > 0 && !r.removed, "paid_differs", ids(differing), r.amount)
 	// Each officer took back one tick, and believed that the other would stay.
 	add(waits && len(backs) > 0 && backs[len(backs)-1].kind == dropped, "all_taken_back", ids(backs))
 	add(waits && signer.status != households.Present, string(signer.status), cmp.Or(r.proxy, r.resident))
