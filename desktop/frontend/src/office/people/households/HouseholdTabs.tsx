@@ -1,4 +1,4 @@
-// The tabs of Hộ dân: the review of benefits, and the lists of the three registers behind it.
+// The tabs of Hộ dân: the review of benefits, the lists of the three registers behind it, and the hand-outs.
 import { useRights, useSchema } from '../../../base/api/queries'
 import { useWords } from '../../../base/i18n'
 import { firstState } from '../../../base/schema/search'
@@ -8,8 +8,9 @@ import { useListMemory } from '../../../feature/list/memory'
 import { usePensionCounts } from '../benefits/findings'
 import { benefitsPaths } from '../benefits/paths'
 import { benefitsFirstTexts } from '../benefits/texts.first'
+import { handoutsPaths } from '../handouts/paths'
 
-const order = ['households', 'residents', 'review', 'payments'] as const
+const order = ['households', 'residents', 'review', 'payments', 'handouts'] as const
 
 type Tab = (typeof order)[number]
 
@@ -22,6 +23,7 @@ export function HouseholdTabs({ chosen, text }: { chosen: string; text: string }
   const waiting = usePensionCounts(useRights().may('figures')).data?.waiting
   const choose = (tab: Tab) => {
     if (tab === chosen) return
+    if (tab === 'handouts') return navigate(handoutsPaths.handouts)
     if (tab !== 'review' && text !== '') remember(tab, { ...firstState(), text })
     navigate(tab === 'review' ? benefitsPaths.households : paths.list(tab))
   }
