@@ -22,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
 	"github.com/vungxa/vungxa/node/office/overview"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/office/people/handouts"
 	"github.com/vungxa/vungxa/node/office/people/households/listing"
 	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/office/scores"
@@ -44,6 +45,7 @@ func TestTourIsRightOnAnyDay(t *testing.T) {
 			checkDesk(t, s.signIn(atBox))
 			checkHamletForms(t, s.signIn(atLaptop))
 			checkHouseholds(t, s.signIn(atBox))
+			checkHandout(t, s.signIn(atBox))
 			checkSentReport(t, chairman)
 			checkCards(t, chairman, "morning")
 			checkCards(t, province, "province")
@@ -248,4 +250,11 @@ func checkNoReserves(t *testing.T, dir string) {
 func hasLoop(t *testing.T, s *session, name string) bool {
 	loops := get[maintenance.LoopStatuses](t, s, "node/loops").Loops
 	return slices.ContainsFunc(loops, func(l maintenance.LoopStatus) bool { return l.Name == name })
+}
+
+func checkHandout(t *testing.T, officer *session) {
+	all := get[handouts.Handouts](t, officer, "handouts").Items
+	if len(all) != 1 || all[0].Totals.Paid == 0 || all[0].Totals.Unpaid == 0 {
+		t.Errorf("got %+v, want one hand-out that is partly paid", all)
+	}
 }
