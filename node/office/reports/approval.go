@@ -151,6 +151,9 @@ func (c totalFields) write(id string, number int64, total provinceTotal) []field
 	if total.unknown != "" {
 		values = append(values, c.Unknown.Set(chunks(total.unknown)))
 	}
+	if total.empty != "" {
+		values = append(values, c.Empty.Set(chunks(total.empty)))
+	}
 	if total.merged > 0 {
 		values = append(values, c.Merged.Set(total.merged))
 	}
@@ -254,13 +257,14 @@ func (t *Totals) propose(ctx context.Context, id string, confirmed []string) (*p
 	}
 	unknown := reader.forCentre(added, lacking)
 	book.AddUndivided(reader.place(decodeUnknown(unknown)))
-	open, merged, err := d.openSums(ctx, r, added, confirmed, sums)
+	stored, empty := added.WithZeros(sums)
+	open, merged, err := d.openSums(ctx, r, added, confirmed, stored)
 	page := newPage(Report{}, book, nil)
 	if err := cmp.Or(err, d.setSumRanges(page, f, sums, open)); err != nil {
 		return nil, err
 	}
 	p := &proposal{basis: r.basis(), total: provinceTotal{
-		sums: sums.Encode(), coverage: ReportCoverage{int64(len(parts)), int64(len(r.parts))},
+		sums: stored.Encode(), empty: empty.Encode(), coverage: ReportCoverage{int64(len(parts)), int64(len(r.parts))},
 		ends: [2]string{open[0].Encode(), open[1].Encode()}, merged: merged, unknown: unknown,
 	}}
 	for _, request := range answered {
@@ -305,8 +309,9 @@ func (t *Totals) approved(
 	if total.unknown == "" && len(now.Unknown) == 0 { // An earlier release has approved it, and left out nothing.
 		total.unknown = now.total.unknown
 	}
+	total.empty = now.total.empty // An earlier release stores none, and it changes only with the basis.
 	out.Coverage = total.coverage
-	out.Outdated = total.withoutZeros() != now.total.withoutZeros() || approvals.Basis.Get(last.Values) != now.basis
+	out.Outdated = total != now.total || approvals.Basis.Get(last.Values) != now.basis
 	return out, nil
 }
 

@@ -246,12 +246,30 @@ func TestALongNumberCountsOnlyAsItWasConfirmed(t *testing.T) {
 	testkit.Equal(t, "another number in that cell is confirmed", p.preview().LongNumbers[0].Confirmed, false)
 }
 
-func TestATotalOfRelease130WithZerosForEmptyCellsIsStillCurrent(t *testing.T) {
-	stored := provinceTotal{sums: "B2=20;0|C2=0;5"}.withoutZeros()
-	for sums, same := range map[string]bool{"B2=20|C3=5": true, "B2=20;1|C3=5": false} {
-		if got := (provinceTotal{sums: sums}).withoutZeros() == stored; got != same {
-			t.Errorf("%s says the same: %t", sums, got)
+// A member of release 1.3.0 adds empty cells up to 0, and calls an approval outdated whose sums differ from its own.
+func TestSumsOfEmptyCellsAreStoredAsRelease130ComputesThemAndShownEmpty(t *testing.T) {
+	p := newCountry(t).join("04", "00001")
+	p.answer(0, "C4=3|D4=0")
+	p.approve()
+	p.deliver()
+	approval := p.member.All(approvals.Name())[0]
+	if got, want := joined(approvals.Cells.Get(approval.Values)), "C4=3;0|D4=0;0|E4=0/0/0;0/0/0"; got != want {
+		t.Errorf("the approval has the sums %q, want %q", got, want)
+	}
+	shown := cellTexts(p.page("").Blocks)
+	for ref, want := range map[string]string{"C4": "3", "C5": "", "D4": "0", "D5": ""} {
+		if shown[ref] != want {
+			t.Errorf("the centre shows %q in %s, want %q", shown[ref], ref, want)
 		}
+	}
+
+	// This is what a member of 1.3.0 approves and sends.
+	values := approvals.write(p.id, 2, provinceTotal{sums: "C4=3;0|D4=0;0|E4=0/0/0;0/0/0", coverage: ReportCoverage{1, 1}})
+	out := downlink.NewOutbox(approvals, "lan")
+	out.Add(p.Scope, approvals.Put("older", append(values, approvals.Basis.Set(approvals.Basis.Get(approval.Values)))...))
+	testkit.Check(t, out.Send(t.Context(), p.Desk.SaveIn))
+	if p.preview().Approved.Outdated {
+		t.Error("a total that 1.3.0 approved is outdated")
 	}
 }
 

@@ -82,30 +82,19 @@ var errNoSums = invalid(
 
 // provinceTotal is all that an answer tells the centre.
 type provinceTotal struct {
-	sums     string // encoded form.Values
+	sums     string // encoded form.Values, with 0 for a sum of empty cells, as members of 1.3.0 compute and compare them
+	empty    string // like sums, with only those zeros
 	coverage ReportCoverage
 	ends     [2]string // like sums, for those that aren't settled
 	merged   int64     // how many communes may have counted something twice
 	unknown  string    // an encoded unknownPart, or "" if the form can have none
 }
 
-// withoutZeros returns a total for comparing. Up to release 1.3.0, a sum of empty cells was stored as 0. Sums that can't
-// be read stay as they are, and so equal no others.
-func (t provinceTotal) withoutZeros() provinceTotal {
-	for _, encoded := range []*string{&t.sums, &t.ends[0], &t.ends[1]} {
-		if values, err := form.Decode(*encoded); err == nil {
-			maps.DeleteFunc(values, func(_ form.Ref, value string) bool { return value == "0" })
-			*encoded = values.Encode()
-		}
-	}
-	return t
-}
-
 func (c totalFields) read(values map[string]any) provinceTotal {
 	return provinceTotal{
 		sums: joined(c.Cells.Get(values)), coverage: ReportCoverage{c.Answered.Get(values), c.Asked.Get(values)},
 		ends: [2]string{joined(c.Low.Get(values)), joined(c.High.Get(values))}, merged: c.Merged.Get(values),
-		unknown: joined(c.Unknown.Get(values)),
+		unknown: joined(c.Unknown.Get(values)), empty: joined(c.Empty.Get(values)),
 	}
 }
 
@@ -127,9 +116,11 @@ func (d *Desk) sentTotal(ctx context.Context, a answer) (receivedTotal, error) {
 	sums, errSums := form.Decode(total.sums)
 	low, errLow := form.Decode(total.ends[0])
 	high, errHigh := form.Decode(total.ends[1])
+	empty, errEmpty := form.Decode(total.empty)
+	maps.DeleteFunc(sums, func(ref form.Ref, sum string) bool { return sum == empty[ref] })
 	return receivedTotal{
 		sums, ends{low, high}, total.coverage, total.merged > 0, answers.Outdated.Get(record.Values), total.unknown,
-	}, cmp.Or(errSums, errLow, errHigh)
+	}, cmp.Or(errSums, errLow, errHigh, errEmpty)
 }
 
 // mayRepeat lowers a total's low ends to nothing, since another total of its province may have the same communes.

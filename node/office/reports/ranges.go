@@ -103,7 +103,7 @@ func (d *Desk) openSums(
 		if err != nil {
 			return e, 0, err
 		}
-		e[end] = f.Sums(d.bySuccessor(f, parts))
+		e[end], _ = f.WithZeros(f.Sums(d.bySuccessor(f, parts)))
 		maps.DeleteFunc(e[end], func(ref form.Ref, sum string) bool { return sum == sums[ref] })
 	}
 	return e, merged, nil

@@ -43,8 +43,9 @@ var requests = fields.Declare[struct {
 // totalFields are the fields that a province's approval shares with the answer that is made of it.
 type totalFields struct {
 	Report fields.Text   `field:"Ma"`
-	Number fields.Number `field:"Lan"` // counted from 1; a record without one only announces a disaster
-	Cells  fields.List   `field:"So"`  // encoded form.Values, in chunks
+	Number fields.Number `field:"Lan"`    // counted from 1; a record without one only announces a disaster
+	Cells  fields.List   `field:"So"`     // encoded form.Values, in chunks
+	Empty  fields.List   `field:"OTrong"` // like Cells: the zeros that stand for sums of empty cells
 
 	// The coverage, which a commune's answer doesn't have.
 	Answered fields.Number `field:"SoXaGui"`

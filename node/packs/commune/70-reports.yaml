@@ -77,10 +77,11 @@ collections:
       - {id: 30, name: NguonThieu, label: {vi: Nguồn danh sách chưa đủ kỳ, en: Sources that ended early}, type: list,
          max: 100}
       - {id: 31, name: ChuaRo, label: {vi: Phần chưa rõ, en: Unknown parts}, type: list, max: 8000}
+      - {id: 32, name: OTrong, label: {vi: Các ô không xã nào ghi, en: Sums of empty cells}, type: list, max: 8000}
     sections:
       - {label: {vi: Báo cáo, en: Report},
          fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet, ThieuKenh, ChuaNhap, SoXaGui, SoXaGiao, DaCu,
-                  SoDem, CachDem, NguonThieu, ChuaRo]}
+                  SoDem, CachDem, NguonThieu, ChuaRo, OTrong]}
       - {label: {vi: Thiên tai, en: Disaster},
          fields: [SoXaGop, SoThap, SoCao, CacDot, LoaiThienTai, BanDanhSach, TuDem]}
 
@@ -106,8 +107,9 @@ collections:
       - {id: 22, name: SoCao, label: {vi: Số cao nhất, en: High ends}, type: list, max: 8000}
       - {id: 23, name: CacDot, label: {vi: Các đợt thiên tai, en: Disasters covered}, type: list}
       - {id: 24, name: ChuaRo, label: {vi: Phần chưa rõ, en: Unknown parts}, type: list, max: 8000}
+      - {id: 25, name: OTrong, label: {vi: Các ô không xã nào ghi, en: Sums of empty cells}, type: list, max: 8000}
     sections:
-      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, SoXaGui, SoXaGiao, CanCu, XacNhan, ChuaRo]}
+      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, SoXaGui, SoXaGiao, CanCu, XacNhan, ChuaRo, OTrong]}
       - {label: {vi: Thiên tai, en: Disaster},
          fields: [SoXaGop, SoThap, SoCao, CacDot]}
 

@@ -146,6 +146,17 @@ func (f *Form) Sums(communes []Part) Values {
 	return sums
 }
 
+// WithZeros returns the result of Sums with 0 for each sum of empty cells, and those zeros by themselves.
+func (f *Form) WithZeros(sums Values) (all, zeros Values) {
+	all, zeros = maps.Clone(sums), Values{}
+	for _, in := range cmp.Or(f.asSent, f).inputs {
+		if sum, isSent := sums[in.Ref]; isSent && sum == "" && in.Preset == "" {
+			all[in.Ref], zeros[in.Ref] = "0", "0"
+		}
+	}
+	return all, zeros
+}
+
 func addNumbers(in *Input, communes []Part, known gap) string {
 	sum := result{gap: known}
 	for _, p := range communes {
