@@ -75,6 +75,13 @@ func (n *Node) RestartWithPositionalIDs(positional bool) {
 	n.Restart()
 }
 
+// RestartWithDigit is like Restart. The machine then numbers its records.
+func (n *Node) RestartWithDigit(digit int) {
+	n.world.t.Helper()
+	n.config.Series = func() (engine.Series, error) { return engine.Series{Letters: "BL", Digit: digit}, nil }
+	n.Restart()
+}
+
 // RestartWith is like Restart, with another pack.
 func (n *Node) RestartWith(pack *schema.Pack) {
 	n.world.t.Helper()

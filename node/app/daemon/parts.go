@@ -155,6 +155,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.newBenefits).If(keepsHouseholds),
 		part.Wired(office, d.newGifts).If(keepsHouseholds),
 		part.Wired(office, d.newScores),
+		part.Wired(office, d.newSchedule),
 		part.Plain(office, reportsapi.OfficePart),
 		part.Wired(office, d.newDuplicateReview),
 		part.Plain(office, dedupe.New),

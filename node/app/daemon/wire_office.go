@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/registers/books"
 	"github.com/vungxa/vungxa/node/office/registers/drafts"
 	"github.com/vungxa/vungxa/node/office/registers/redating"
+	"github.com/vungxa/vungxa/node/office/registers/schedule"
 	"github.com/vungxa/vungxa/node/office/registers/workspace"
 	"github.com/vungxa/vungxa/node/office/scores"
 	"github.com/vungxa/vungxa/node/storage/datadir"
@@ -148,6 +149,10 @@ func (d *Daemon) newScores() *scores.Office {
 		Env: d.env(), Letterhead: d.letterhead, Officers: d.scoredOfficers, Colleagues: d.attendance.Colleagues,
 		LogRead: api.LogRestricted,
 	}
+}
+
+func (d *Daemon) newSchedule() *schedule.Service {
+	return &schedule.Service{Env: d.env(), Letterhead: d.letterhead}
 }
 
 func (d *Daemon) newScoreCounts() *scores.Province {

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/vungxa/vungxa/node/base/formats/docx"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/documents/templates/stock"
 	"github.com/vungxa/vungxa/node/office/scores/formula"
@@ -46,41 +45,8 @@ func (o *Office) Form(ctx context.Context, caller route.Caller, path *SheetPath)
 	if r.period.isYear() {
 		id, form.Name = stock.ScoreYear, "mau-02-"+path.Period+".docx"
 	}
-	blank, err := stock.Build(id, stock.Register{})
-	if err != nil {
-		return form, err
-	}
-	template, err := docx.Open(blank)
-	if err != nil {
-		return form, err
-	}
-	form.Content, err = template.Fill(values)
+	form.Content, err = values.Fill(id)
 	return form, err
-}
-
-// formValues has a form's texts by placeholder, and the rows of its table.
-type formValues struct {
-	texts map[string]string
-	rows  []docx.Values
-}
-
-const rowPrefix = "Dong."
-
-func (f formValues) Value(placeholder string) docx.Value {
-	text := f.texts[placeholder]
-	return docx.Value{Text: text, Omit: text == "" && (placeholder == "CapTren" || placeholder == "GhiChu")}
-}
-
-func (f formValues) Items(placeholder string) ([]docx.Values, bool) {
-	return f.rows, f.rows != nil && strings.HasPrefix(placeholder, rowPrefix)
-}
-
-func (f *formValues) addRow(cells ...string) {
-	row := formValues{texts: map[string]string{}}
-	for i, cell := range cells {
-		row.texts[fmt.Sprint(rowPrefix, i+1)] = cell
-	}
-	f.rows = append(f.rows, row)
 }
 
 // groups are the headings of form 01, by the numeral with which their criteria's codes begin.
@@ -107,10 +73,10 @@ func unknownNote(entries []ScoreEntry) string {
 	return fmt.Sprintf(" Chưa rõ ngày kết thúc, nên không tính điểm: %d việc.", n)
 }
 
-func (r *reading) formValues(row ScoreRow, letterhead map[string]string) formValues {
+func (r *reading) formValues(row ScoreRow, letterhead map[string]string) stock.Form {
 	st, score := r.state(row.Officer), row.Score
 	decided := st.confirmation.assessment()
-	f := formValues{texts: map[string]string{
+	f := stock.Form{Texts: map[string]string{
 		"CapTren": strings.ToUpper(letterhead["above"]), "CoQuan": letterhead["name"],
 		"DiaDanh": cmp.Or(letterhead["place"], gap), "HoTen": row.Name, "ChucVu": cmp.Or(row.Post, gap),
 		"DonVi": cmp.Or(row.Department, letterhead["name"]), "Tong": points(score.Total),
@@ -120,16 +86,16 @@ func (r *reading) formValues(row ScoreRow, letterhead map[string]string) formVal
 		"YKien": gap, "NguoiXacNhan": gap, "GhiChu": "Chưa được xác nhận: số liệu còn có thể thay đổi.",
 	}}
 	if st.status() == open && !r.period.isYear() { // Nobody has given the general points yet.
-		f.texts["DiemChung"], f.texts["Tong"] = gap, gap
+		f.Texts["DiemChung"], f.Texts["Tong"] = gap, gap
 	}
 	if c := st.confirmation; c != nil {
-		f.texts["GhiChu"], f.texts["YKien"] = "", cmp.Or(strings.TrimSpace(decided.Comment+"\n"+c.Reason), gap)
+		f.Texts["GhiChu"], f.Texts["YKien"] = "", cmp.Or(strings.TrimSpace(decided.Comment+"\n"+c.Reason), gap)
 		if by, ok := r.officer(c.By); ok && row.ScoredAs != asOutsideHead {
-			f.texts["NguoiXacNhan"] = by.Name
+			f.Texts["NguoiXacNhan"] = by.Name
 		}
 	}
 	if !r.period.isYear() {
-		f.texts["GhiChu"] = strings.TrimSpace(f.texts["GhiChu"] + unknownNote(r.shown(row.Officer).Entries))
+		f.Texts["GhiChu"] = strings.TrimSpace(f.Texts["GhiChu"] + unknownNote(r.shown(row.Officer).Entries))
 		r.addCriteria(&f, r.shown(row.Officer).Maxima, st.own.General)
 		return f
 	}
@@ -137,29 +103,29 @@ func (r *reading) formValues(row ScoreRow, letterhead map[string]string) formVal
 	for i, total := range row.Months {
 		scored += count(total != nil)
 		if slices.Contains(row.OnPaper, i+1) {
-			f.addRow(strconv.Itoa(i+1), points(total), "Chấm trên giấy")
+			f.AddRow(strconv.Itoa(i+1), points(total), "Chấm trên giấy")
 		} else if total != nil {
-			f.addRow(strconv.Itoa(i+1), points(total), "")
+			f.AddRow(strconv.Itoa(i+1), points(total), "")
 		} else if r.states[sheetID{r.period + period(i+1), row.Officer}].confirmation != nil {
-			f.addRow(strconv.Itoa(i+1), "", "Không có việc được tính")
+			f.AddRow(strconv.Itoa(i+1), "", "Không có việc được tính")
 		} else {
-			f.addRow(strconv.Itoa(i+1), "", "Chưa xác nhận")
+			f.AddRow(strconv.Itoa(i+1), "", "Chưa xác nhận")
 		}
 	}
-	f.texts["TrungBinh"] = "Tổng điểm trung bình cả năm"
+	f.Texts["TrungBinh"] = "Tổng điểm trung bình cả năm"
 	if scored == 0 {
-		f.texts["Tong"], f.texts["SoThang"] = gap, "Chưa tháng nào có điểm"
+		f.Texts["Tong"], f.Texts["SoThang"] = gap, "Chưa tháng nào có điểm"
 	} else if scored < len(row.Months) {
-		f.texts["TrungBinh"] = fmt.Sprintf("Điểm trung bình của %d tháng có điểm", scored)
-		f.texts["SoThang"] = "Chưa đủ 12 tháng"
+		f.Texts["TrungBinh"] = fmt.Sprintf("Điểm trung bình của %d tháng có điểm", scored)
+		f.Texts["SoThang"] = "Chưa đủ 12 tháng"
 	}
-	f.texts["YKien"] = cmp.Or(decided.Comment, gap) // The reason for a grade is no proposed measure.
-	f.texts["TuXepLoai"], f.texts["XepLoai"] = r.gradeBoxes(st.own.Grade), r.gradeBoxes(decided.Grade)
+	f.Texts["YKien"] = cmp.Or(decided.Comment, gap) // The reason for a grade is no proposed measure.
+	f.Texts["TuXepLoai"], f.Texts["XepLoai"] = r.gradeBoxes(st.own.Grade), r.gradeBoxes(decided.Grade)
 	return f
 }
 
 // addCriteria adds the rows of form 01. own is empty until the officer has scored herself.
-func (r *reading) addCriteria(f *formValues, maxima, own []float64) {
+func (r *reading) addCriteria(f *stock.Form, maxima, own []float64) {
 	items := r.pack.CodeLists["TieuChiChung"].Items
 	sum := func(numbers []float64, prefix string) string {
 		if len(numbers) != len(items) {
@@ -176,11 +142,11 @@ func (r *reading) addCriteria(f *formValues, maxima, own []float64) {
 	for _, item := range items {
 		group, number, _ := strings.Cut(item.Code, ".")
 		if number == "1" {
-			f.addRow(group, groups[group], sum(maxima, group+"."), sum(own, group+"."))
+			f.AddRow(group, groups[group], sum(maxima, group+"."), sum(own, group+"."))
 		}
-		f.addRow(number, item.Label.VI, sum(maxima, item.Code), sum(own, item.Code))
+		f.AddRow(number, item.Label.VI, sum(maxima, item.Code), sum(own, item.Code))
 	}
-	f.addRow("", "Tổng cộng", sum(maxima, ""), sum(own, ""))
+	f.AddRow("", "Tổng cộng", sum(maxima, ""), sum(own, ""))
 }
 
 func (r *reading) gradeBoxes(grade string) string {

@@ -1,4 +1,5 @@
-# Minutes of meetings and their numbered conclusions. A conclusion is done when its tasks are.
+# Meetings, their minutes and their numbered conclusions. A conclusion is done when its tasks are. The week's schedule
+# (package node/office/registers/schedule) is a view of the meetings.
 
 collections:
   - id: meetings
@@ -11,7 +12,7 @@ collections:
     asks: [Ten, Ngay, Gio, DiaDiem, ChuTri, PhoiHop, BienBan]
     sort: {field: Ngay, desc: true}
     work: {by: ThuKy, with: PhoiHop}
-    book: {date: Ngay, later: [BienBan, TepDinhKem]}
+    book: {date: Ngay, later: [So, BienBan, TepDinhKem]}
     printed:
       title: {vi: Sổ biên bản họp, en: Register of meetings}
       columns:
@@ -25,8 +26,10 @@ collections:
     # A mediation or a hamlet's meeting is often held at somebody's house.
     privacy: {personal: [Ten, BienBan, DiaDiem], not_personal: [Gio]}
     fields:
-      - {id: 1, name: So, label: {vi: Số biên bản, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
-         hint: {vi: "Cấp tự động: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
+      - {id: 1, name: So, label: {vi: Số biên bản, en: Number}, type: text, max: 64, generated: yearly,
+         generated_with: BienBan, sortable: true, search: true, policy: serial,
+         hint: {vi: "Cấp khi có biên bản: 12-1/2026 là số 12 của quyển 1 năm 2026",
+                en: "Given with the minutes: 12-1/2026 is number 12 of book 1 of 2026"}}
       - {id: 2, name: Ten, label: {vi: Tên cuộc họp, en: Meeting}, type: text, max: 300, required: true, sortable: true, search: true, policy: review}
       - {id: 3, name: Ngay, label: {vi: Ngày họp, en: Day}, type: date, required: true, filter: true, sortable: true, policy: review}
       - {id: 4, name: DiaDiem, label: {vi: Địa điểm, en: Place}, type: text}
@@ -37,10 +40,11 @@ collections:
       - {id: 8, name: BienBan, label: {vi: Biên bản, en: Minutes}, type: multiline, max: 8000, search: true, policy: review,
          hint: {vi: Các kết luận được ghi sau khi lưu, en: Conclusions are added after saving}}
       - {id: 9, name: Gio, label: {vi: Giờ họp, en: Hour}, type: text, max: 40, policy: review}
+      - {id: 10, name: NoiBo, label: {vi: Không gửi Zalo, en: Keep off Zalo}, type: bool, policy: max}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
     sections:
       - label: {vi: Cuộc họp, en: Meeting}
-        fields: [Ten, Ngay, Gio, DiaDiem, ChuTri, ThuKy, So, PhoiHop, BienBan]
+        fields: [Ten, Ngay, Gio, DiaDiem, ChuTri, ThuKy, So, PhoiHop, NoiBo, BienBan]
 
   - id: conclusions
     label: {vi: Kết luận họp, en: Conclusions}

@@ -67,6 +67,10 @@ func (e *Engine) counted(c *schema.Collection, f *schema.Field, values map[strin
 	at := e.cfg.Now()
 	if received, _, _ := c.Fact(values); received != nil {
 		at = time.UnixMilli(*received)
+	} else if f.GeneratedWith != "" && c.Book != nil { // December's minutes may be typed in January.
+		if day := c.Moment(c.Book.Date, values); day != nil {
+			at = time.UnixMilli(*day)
+		}
 	}
 	r = runOf(f, s, at.In(e.cfg.Pack.Zone()))
 	return r, fmt.Sprintf("%x/%s/%s%s", e.Incarnation(), c.ID, r.before, r.after), true, nil

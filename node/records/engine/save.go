@@ -319,7 +319,7 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 	}
 	values := make(map[string]any, len(c.Values)+1)
 	maps.Copy(values, c.Values)
-	if err := w.generate(collection, c.Key != "", creating, id, values); err != nil {
+	if err := w.generate(collection, t, c.Key != "", creating, values); err != nil {
 		return id, err
 	}
 	if err := w.keepHiddenEnd(collection, t, values); err != nil {
@@ -546,7 +546,8 @@ const temporaryPrefix = "TẠM-"
 // generate fills in generated fields with an office number or a temporary code. The code is random, so that emptying
 // the field generates a new one. If the record has a source key (keyed), it derives from the id, so that two offices
 // that import it agree.
-func (w *writer) generate(c *schema.Collection, keyed, creating bool, id crdt.RecordID, values map[string]any) error {
+func (w *writer) generate(c *schema.Collection, t *touched, keyed, creating bool, values map[string]any) error {
+	id := t.record.Ref.ID()
 	for _, f := range c.Fields {
 		if f.Generated == "" && f.KeptBy != schema.KeeperEntry {
 			continue
@@ -555,13 +556,18 @@ func (w *writer) generate(c *schema.Collection, keyed, creating bool, id crdt.Re
 		if f.KeptBy == schema.KeeperEntry && f.Type == schema.Datetime && creating && v == nil {
 			values[f.Name] = w.engine.nowMS()
 		}
-		if f.Generated == "" || w.delivers || v != nil || !creating && (keyed || !given) {
+		record, isDue := values, v == nil && (creating || given && !keyed)
+		if f.GeneratedWith != "" {
+			record = t.valuesWith(values)
+			isDue = record[f.Name] == nil && record[f.GeneratedWith] != nil
+		}
+		if f.Generated == "" || w.delivers || !isDue {
 			continue
 		}
 		code := id[:5]
 		if !keyed {
 			if f.Numbered() {
-				number, err := w.number(c, f, values)
+				number, err := w.number(c, f, record)
 				if err != nil {
 					return fmt.Errorf("give a number: %w", err)
 				}

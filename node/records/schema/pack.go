@@ -450,6 +450,10 @@ type Field struct {
 	// Link is left out of JSON, from which views take their digests: it changes no index row.
 	Link *Link `yaml:"link" json:"-" cbor:"Link"`
 
+	// GeneratedWith names the field that must have a value before this one is generated. It is left out of JSON, as
+	// Link is.
+	GeneratedWith string `yaml:"generated_with" json:"-" cbor:"GeneratedWith"`
+
 	Form      string `yaml:"form"`      // "", FormTime or FormHours
 	Generated string `yaml:"generated"` // "", GeneratedTemporary, GeneratedNumber or GeneratedYearly
 	Kind      string `yaml:"kind"`      // KindAssign or KindSet

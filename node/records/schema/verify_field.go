@@ -32,6 +32,10 @@ func (v *verifier) fields(key string, c *Collection) map[string]*Field {
 		if f != nil && f.Link != nil {
 			v.link(fmt.Sprintf("%s.fields[%d].link", key, i), c, f, byName)
 		}
+		if f != nil && f.GeneratedWith != "" {
+			v.want(f.Generated != "" && byName[f.GeneratedWith] != nil, fmt.Sprintf("%s.fields[%d].generated_with", key, i),
+				"want another field's name, beside the key generated, not %q", f.GeneratedWith)
+		}
 		if f != nil && f.LabelOf != "" {
 			at := fmt.Sprintf("%s.fields[%d].label_of", key, i)
 			v.want(f.Type == Text, at, "only a text takes a label, not a %s; delete this key", f.Type)

@@ -20,6 +20,7 @@ const groups = {
     'c/petitions',
     'c/letters',
     'c/tasks',
+    'schedule',
     'c/meetings',
     'c/conclusions',
     'registers',

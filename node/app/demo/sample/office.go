@@ -73,6 +73,7 @@ func officeWith(work []Record, seed uint64, now time.Time, pack *schema.Pack, sc
 	o.outgoing()
 	o.number(pack)
 	o.numberConsecutively(pack.Zone())
+	o.plans()
 	slices.SortStableFunc(o.records, func(a, b Record) int { return a.At.Compare(b.At) })
 	return o.records
 }

@@ -70,6 +70,7 @@ func (o *office) meetings() {
 		meeting := o.add("meetings", map[string]any{
 			"Ten": fmt.Sprintf("Giao ban UBND xã tuần %d", week), "Ngay": date.Format(time.DateOnly), "DiaDiem": "Phòng họp UBND xã",
 			"ChuTri": Chairman, "ThuKy": Chief, "PhoiHop": []string{economy.head, society.head},
+			"Gio": "7 giờ 30", "BienBan": "Các bộ phận báo cáo công việc tuần qua và đề xuất việc tuần này.",
 		}, at)
 		for i, k := range o.Perm(len(concluded))[:3+o.IntN(3)] {
 			m, hamlet, days := concluded[k], among(o.maker, hamlets), 4+o.IntN(14)
@@ -87,6 +88,26 @@ func (o *office) meetings() {
 				o.add("tasks", part, last)
 			}
 		}
+	}
+}
+
+// plans adds what is planned for the coming working days. Without minutes, it has no number.
+func (o *office) plans() {
+	today := int(o.hours.reached) / dayMinutes
+	for _, p := range []struct {
+		inDays                          int
+		hour, title, chair, with, place string
+	}{
+		{0, "14 giờ", "Tiếp công dân định kỳ", Chairman, Chief, "Trụ sở UBND xã"},
+		{1, "8 giờ", "Kiểm tra đường liên thôn", Chairman, economy.head, "Thôn " + hamlets[0]},
+		{1, "14 giờ", "Duyệt danh sách trợ cấp", society.head, "van-hoa", "Phòng họp UBND xã"},
+		{2, "8 giờ 30", "Họp trực tuyến với tỉnh", Chairman, "Các phòng", "Phòng họp UBND xã"},
+		{3, "13 giờ 30", "Họp các trưởng thôn", Chief, "Các trưởng thôn", "Hội trường"},
+	} {
+		o.add("meetings", map[string]any{
+			"Ten": p.title, "Ngay": o.hours.days[today+p.inDays].Format(time.DateOnly), "Gio": p.hour,
+			"DiaDiem": p.place, "ChuTri": p.chair, "ThuKy": Chief, "PhoiHop": []string{p.with},
+		}, o.hours.reached-3*dayMinutes)
 	}
 }
 

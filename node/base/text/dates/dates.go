@@ -9,6 +9,7 @@
 package dates
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -44,6 +45,9 @@ var (
 		`(thu (?:sau|6)|t6|fri(?:day)?)|(thu (?:bay|7)|t7|sat(?:urday)?))(?:$|[ ,:)-])`)
 	dateWords = []string{"ngay", "thang", "thg", "nam", "vao"}
 )
+
+// bareClock matches "8" and "8.30", which are a time only where no date can be meant.
+var bareClock = lazyregexp.New(`^\s*(\d{1,2})(?:[.,](\d\d))?(\s+[^\sgh:\d]\S*)?\s*$`)
 
 // Read returns a lone date's wall-clock time as if it were UTC. The day precedes the month. It refuses a short year
 // and an offset, which need a context.
@@ -115,6 +119,16 @@ func Of(t time.Time) Written {
 	year, month, day := t.Date()
 	midnight := time.Date(year, month, day, 0, 0, 0, 0, t.Location())
 	return Written{Day: day, Month: int(month), Year: year, Clock: t.Sub(midnight)}
+}
+
+// ReadClock returns the time of day in a text that has nothing else, such as "8 giờ 30", "14:00" or "2h chiều".
+func ReadClock(text string) (time.Duration, bool) {
+	if m := bareClock.FindStringSubmatch(text); m != nil {
+		text = m[1] + ":" + cmp.Or(m[2], "00") + m[3]
+	}
+	w, ok := readAnyDate("", text+", 1/1/2000")
+	isBound := slices.ContainsFunc(fold.Words(text), func(word string) bool { return word == "truoc" || word == "sau" })
+	return w.Clock, ok && !isBound && w.Zone == nil && w.weekday == 0 && strings.ContainsFunc(text, unicode.IsDigit)
 }
 
 // readClock reads the groups of clockTime, at a part of the day that may be empty.

@@ -49,10 +49,11 @@ const (
 	Declaration = "declaration"
 )
 
-// The ids of the forms of NĐ 335/2025/NĐ-CP. They belong to no register, so [All] doesn't list them.
+// The ids of the templates that a [Form] fills. They belong to no register, so [All] doesn't list them.
 const (
-	ScoreMonth = "score-month"
-	ScoreYear  = "score-year"
+	ScoreMonth = "score-month" // form 01 of NĐ 335/2025/NĐ-CP
+	ScoreYear  = "score-year"  // its form 02
+	Schedule   = "schedule"
 )
 
 // Template describes one of the templates.

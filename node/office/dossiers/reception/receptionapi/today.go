@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
 	"github.com/vungxa/vungxa/node/office/dossiers/submit"
+	"github.com/vungxa/vungxa/node/office/registers/schedule"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/office/registers/workspace"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -37,6 +38,7 @@ type todayAnswer struct {
 	Total  int                           `json:"total" doc:"Of the list that tasks begin."`
 
 	ShortSources []portallists.ShortSource `json:"short_sources,omitempty" doc:"Their lists are over a week old."`
+	Day          []schedule.ScheduleItem   `json:"day,omitempty" doc:"For a leader: today's meetings that she chairs or attends."`
 }
 
 type heap struct {
@@ -65,6 +67,11 @@ func (h Handlers) today(ctx context.Context, caller route.Caller, in *todayInput
 	}
 	today := h.Now().In(h.Pack().Zone()).Format(time.DateOnly)
 	out.ShortSources = reach.Short(today, today)
+	if h.Pack().Oversees(who.Roles) && !h.IsProvince() {
+		if out.Day, err = schedule.DayOf(ctx, caller.Records, h.Pack(), who.ID, h.Now()); err != nil {
+			return todayAnswer{}, err
+		}
+	}
 	page, err := h.work(ctx, officer, in)
 	if err != nil {
 		return todayAnswer{}, err

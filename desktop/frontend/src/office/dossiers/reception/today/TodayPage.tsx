@@ -18,6 +18,7 @@ import { ExportTasks } from '../../../exports/ExportTasks'
 import { maxRows } from '../../../exports/gather'
 import { hamletsPaths } from '../../../people/hamlets/paths'
 import { hamletsFirstTexts } from '../../../people/hamlets/texts.first'
+import { HerDay } from '../../../registers/schedule/HerDay'
 import { PortalButtons } from '../../portal/PortalButtons'
 import { SendReady } from '../../submit/SendReady'
 import { receives } from '../state'
@@ -161,6 +162,7 @@ export function Work(props: WorkProps) {
   const queue = { ...list, limit, unfolded, approvalsFirst, short, onListed, footer }
   return (
     <div className={css.work}>
+      {today.data?.day && <HerDay items={today.data.day} />}
       <TabBar
         end={
           <>

@@ -1,0 +1,3 @@
+export const schedulePaths = {
+  week: (day?: string) => (day === undefined ? '/schedule' : `/schedule?day=${day}`),
+}
