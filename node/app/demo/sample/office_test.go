@@ -27,7 +27,9 @@ func TestAnOfficeHasEveryRegisterAndNoLinkLeadsNowhere(t *testing.T) {
 		if wrong := c.Validate(r.Values, true); len(wrong) > 0 || r.At.After(now) {
 			t.Fatalf("%s of %v: %v", c.ID, r.At, wrong)
 		}
-		if code, has := c.Field(c.CodeField); has && code.Generated != "" && r.Key != "" && r.Values[code.Name] == nil {
+		code, has := c.Field(c.CodeField)
+		isNumbered := has && code.Generated != "" && (code.GeneratedWith == "" || r.Values[code.GeneratedWith] != nil)
+		if isNumbered && r.Key != "" && r.Values[code.Name] == nil {
 			t.Fatalf("%s: a record with a key and no number would get a temporary code", c.ID)
 		}
 		for name, value := range r.Values {
