@@ -2,7 +2,7 @@
 # settings are the commune pack's. Outgoing documents and figures are in ../organisation.
 pack:
   id: front
-  version: 17
+  version: 18
   label: {vi: MTTQ, en: Fatherland Front}
   utc_offset: "+07:00"
   record: {vi: bản ghi, en: record}

@@ -6,7 +6,7 @@
 # committees have published, and the lists are open, so that an office can add to them.
 pack:
   id: party
-  version: 10
+  version: 11
   label: {vi: Đảng ủy, en: Party committee}
   utc_offset: "+07:00"
   record: {vi: bản ghi, en: record}

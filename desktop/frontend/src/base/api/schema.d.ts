@@ -2289,6 +2289,54 @@ export interface paths {
 		patch: operations["change-hamlet-slip"];
 		trace?: never;
 	};
+	"/api/v0/handouts": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		/**
+		 * All hand-outs, without their rows.
+		 * @description Needs the right residents.
+		 */
+		get: operations["handout-list"];
+		put?: never;
+		/**
+		 * Make a hand-out of a list. It also needs the right residents.
+		 * @description Needs the right write.
+		 */
+		post: operations["make-handout"];
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
+	"/api/v0/handouts/{id}": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		/**
+		 * A hand-out with its rows.
+		 * @description Needs the right residents.
+		 */
+		get: operations["handout-view"];
+		put?: never;
+		/**
+		 * Tick, settle or change rows of a hand-out, or close it. It also needs the right residents.
+		 * @description Needs the right write.
+		 */
+		post: operations["change-handout"];
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
 	"/api/v0/help": {
 		parameters: {
 			query?: never;
@@ -6426,6 +6474,46 @@ export interface paths {
 		patch?: never;
 		trace?: never;
 	};
+	"/api/v0/schedule": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		/**
+		 * A week's meetings, with their clashes.
+		 * @description Needs the right read.
+		 */
+		get: operations["schedule"];
+		put?: never;
+		post?: never;
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
+	"/api/v0/schedule/word": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		get?: never;
+		put?: never;
+		/**
+		 * A week's schedule as a Word file. It counts as an export.
+		 * @description Needs the right read.
+		 */
+		post: operations["schedule-word"];
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
 	"/api/v0/schema": {
 		parameters: {
 			query?: never;
@@ -8400,6 +8488,10 @@ export interface components {
 			defaults?: {
 				[key: string]: unknown;
 			}[];
+			/** @description The columns, with the usual derived ones. */
+			derived_columns?: string[];
+			/** @description Not stored, but a search can filter by them. */
+			derived_fields?: components["schemas"]["Field"][];
 			/** @description What its rows may show in place of the stored status. */
 			derived_statuses?: components["schemas"]["DerivedStatus"][];
 			/** @description The field with its deadline. */
@@ -10058,6 +10150,10 @@ export interface components {
 		HamletDangers: {
 			hamlets: components["schemas"]["HamletDanger"][];
 		};
+		HamletDoubt: {
+			field: string;
+			text: components["schemas"]["Text"];
+		};
 		HamletEntries: {
 			/**
 			 * Format: date
@@ -10094,10 +10190,14 @@ export interface components {
 			password: string;
 		};
 		HamletForm: {
+			/** @description It replaces an earlier form. */
+			corrects?: boolean;
 			/** @description The name of its kind. */
 			danger?: string;
 			/** Format: int64 */
 			dead?: number;
+			/** @description While it waits: what an officer has to check. */
+			doubts?: components["schemas"]["HamletDoubt"][] | null;
 			/** @description It can't be entered any more. */
 			erased?: boolean;
 			/** @description danger, damage, or register:COLLECTION. */
@@ -10136,12 +10236,16 @@ export interface components {
 			record_deleted?: boolean;
 			/** @description Where it is entered; empty if this machine lacks it. */
 			register: string;
+			/** @description A correction replaces it. */
+			replaced?: boolean;
 			/** @enum {string} */
 			state: "waiting" | "entered" | "returned";
 			/** @description Its answers, without the name, the kind of danger and the casualties. */
 			summary: string;
 			/** @description Of the form. */
 			title: string;
+			/** @description Another form of its hamlet with the same name waits too. */
+			twice?: boolean;
 			/**
 			 * Format: int64
 			 * @description While it waits: how many answers the register doesn't take.
@@ -10163,11 +10267,17 @@ export interface components {
 			waiting: number;
 		};
 		HamletFormDetails: {
+			/** @description The listed record is that of a form which it corrects. */
+			amends?: boolean;
 			answers: components["schemas"]["Hamlet"][];
+			/** @description It replaces an earlier form. */
+			corrects?: boolean;
 			/** @description The name of its kind. */
 			danger?: string;
 			/** Format: int64 */
 			dead?: number;
+			/** @description While it waits: what an officer has to check. */
+			doubts?: components["schemas"]["HamletDoubt"][] | null;
 			/** @description It can't be entered any more. */
 			erased?: boolean;
 			/** @description danger, damage, or register:COLLECTION. */
@@ -10206,17 +10316,25 @@ export interface components {
 			record_deleted?: boolean;
 			/** @description Where it is entered; empty if this machine lacks it. */
 			register: string;
+			/** @description A correction replaces it. */
+			replaced?: boolean;
 			/** @enum {string} */
 			state: "waiting" | "entered" | "returned";
 			/** @description Its answers, without the name, the kind of danger and the casualties. */
 			summary: string;
 			/** @description Of the form. */
 			title: string;
+			/** @description Another form of its hamlet with the same name waits too. */
+			twice?: boolean;
 			/**
 			 * Format: int64
 			 * @description While it waits: how many answers the register doesn't take.
 			 */
 			unfit?: number;
+			/** @description What is proposed for the listed record. Null empties a field. */
+			update?: {
+				[key: string]: unknown;
+			};
 			/** @description While it waits: what is proposed for a new record. */
 			values: {
 				[key: string]: unknown;
@@ -10372,6 +10490,135 @@ export interface components {
 			untouched: number;
 			/** Format: int64 */
 			withdrawn: number;
+		};
+		HandoutAction: {
+			/** @enum {string} */
+			action: "add" | "change" | "remove" | "pay" | "again" | "back" | "one" | "two" | "keep" | "close" | "reopen" | "sheet";
+			/** @description Of a sheet, or of someone who has no record. */
+			hamlet?: string;
+			/** @description Of a changed row, as typed. */
+			money?: string;
+			/** @description Of a changed row, as typed. */
+			quantity?: string;
+			reason?: string;
+			/** @description Who receives instead, has signed, or has no record. */
+			receiver?: string;
+			/** @description The versions that she saw, by row. To add: 0, by record. */
+			rows?: {
+				[key: string]: number;
+			};
+			/**
+			 * Format: int64
+			 * @description To close: the hand-out's version that she saw.
+			 */
+			seen?: number;
+			/** @description The tick to take back, or the one that is the payment. */
+			tick?: string;
+		};
+		HandoutAmount: {
+			/** Format: double */
+			goods: number;
+			/** Format: int64 */
+			money: number;
+		};
+		HandoutEntry: {
+			amount: components["schemas"]["HandoutAmount"];
+			day: string;
+			id: string;
+			/** @enum {string} */
+			kind: "listed" | "removed" | "paid" | "back" | "dropped" | "one" | "two" | "kept" | "closed" | "reopened";
+			/** @description The closing didn't know it. */
+			late?: boolean;
+			officer: string;
+			reason?: string;
+			receiver?: string;
+			/**
+			 * @description Of a tick that wasn't taken back.
+			 * @enum {string}
+			 */
+			tick?: "counts" | "open" | "repeats";
+		};
+		HandoutHamlet: {
+			code: string;
+			name: string;
+			/** @description By given name. */
+			rows: components["schemas"]["HandoutRow"][];
+			/** @description The records with its signed sheets. */
+			sheets?: string[];
+			totals: components["schemas"]["HandoutTotals"];
+		};
+		HandoutRow: {
+			born: string;
+			due: components["schemas"]["HandoutAmount"];
+			high: components["schemas"]["HandoutAmount"];
+			/** @description Left out while the row is as it was made. */
+			history?: components["schemas"]["HandoutEntry"][] | null;
+			household?: string;
+			id: string;
+			low: components["schemas"]["HandoutAmount"];
+			/** Format: int64 */
+			members: number;
+			/** @description Empty once she was erased. */
+			name: string;
+			/** @description Who is to sign instead. */
+			receiver?: string;
+			removed?: boolean;
+			/**
+			 * @description Of the one whom it names, today.
+			 * @enum {string}
+			 */
+			status: "present" | "died" | "left" | "unlisted" | "casualty";
+			/** Format: int64 */
+			version: number;
+			warnings?: ("ticked_twice" | "changed_apart" | "late" | "paid_removed" | "paid_differs" | "all_taken_back" | "died" | "left" | "unlisted" | "casualty" | "nobody" | "nothing" | "twice")[] | null;
+		};
+		HandoutSaved: {
+			/** @description Of the hand-out. After the action sheet, of the record that takes a hamlet's files. */
+			id: string;
+		};
+		HandoutTotals: {
+			/** @description The most that has gone out. */
+			high: components["schemas"]["HandoutAmount"];
+			/** @description Of the unpaid rows. */
+			left: components["schemas"]["HandoutAmount"];
+			/** @description The least that has gone out. */
+			low: components["schemas"]["HandoutAmount"];
+			/** Format: int64 */
+			members: number;
+			/** Format: int64 */
+			paid: number;
+			planned: components["schemas"]["HandoutAmount"];
+			/**
+			 * Format: int64
+			 * @description The rows with a warning.
+			 */
+			review: number;
+			/** Format: int64 */
+			rows: number;
+			/** Format: int64 */
+			unpaid: number;
+		};
+		HandoutView: {
+			/** @description Paying has begun, so a change needs a reason. */
+			begun: boolean;
+			closed: boolean;
+			day: string;
+			goods: string;
+			hamlets: components["schemas"]["HandoutHamlet"][];
+			/** @description Its closings and reopenings. */
+			history?: components["schemas"]["HandoutEntry"][] | null;
+			id: string;
+			/** @description A row is a person, and not a household. */
+			people: boolean;
+			title: string;
+			totals: components["schemas"]["HandoutTotals"];
+			unit: string;
+			/** Format: int64 */
+			version: number;
+		};
+		Handouts: {
+			/** @description The newest first. */
+			items: components["schemas"]["HandoutView"][];
 		};
 		Headcount: {
 			/** @description A part isn't known, so the true number may be above the range. */
@@ -11973,6 +12220,34 @@ export interface components {
 			/** @description A drive, or an existing directory on another disk. */
 			path: string;
 		};
+		NewHandout: {
+			/** @enum {string} */
+			from: "households" | "residents" | "damages";
+			goods?: string;
+			/** @description For each member of a household. */
+			goods_each?: boolean;
+			/** @description Random. Requests with one key make one hand-out. */
+			key: string;
+			/** @description In đồng, as typed. */
+			money?: string;
+			/** @description For each member of a household. */
+			money_each?: boolean;
+			/** @description Only these rows of the list. */
+			only?: string[] | null;
+			/** @description As typed, such as 22,5. */
+			quantity?: string;
+			/** @description Of damages: the disaster's report. */
+			report?: string;
+			/** @description Of households or residents: the list. */
+			search?: components["schemas"]["SearchBody"];
+			/**
+			 * @description What the amounts in damages are.
+			 * @enum {string}
+			 */
+			stored?: "paid" | "unpaid" | "ignored";
+			title: string;
+			unit?: string;
+		};
 		NewMachine: {
 			/** @description The 20 letters that it shows. */
 			code: string;
@@ -13176,6 +13451,8 @@ export interface components {
 			items: components["schemas"]["Record"][];
 			/** @description Send this as cursor to get the next page. It is null on the last page. */
 			next: string | null;
+			/** @description Of households or residents, if the search asks for derived. */
+			tally?: components["schemas"]["Tally"];
 			/**
 			 * Format: int64
 			 * @description How many records match, on all pages.
@@ -14490,6 +14767,10 @@ export interface components {
 			damaged?: boolean;
 			/** @description It was deleted; restore takes that back. Values are what it said. */
 			deleted?: components["schemas"]["Deletion"];
+			/** @description By derived field, if a search asks for it; null: unknown. */
+			derived?: {
+				[key: string]: unknown;
+			};
 			/** @description How it stands to its due date; absent: nothing is due. */
 			due?: components["schemas"]["DueState"];
 			/** @description Those that count although it was reopened. */
@@ -16127,6 +16408,36 @@ export interface components {
 		ScannedWords: {
 			words: components["schemas"]["PlacedWord"][];
 		};
+		ScheduleItem: {
+			attendees: string[];
+			chair: string;
+			/** @description Its chair has another item at that hour. */
+			clash?: boolean;
+			day: string;
+			/** @description Such as 8:00 or 8:00–11:00, or as it was typed if it can't be read. */
+			hour: string;
+			id: string;
+			place: string;
+			/** @description The text for Zalo leaves it out. */
+			private?: boolean;
+			/** @description Empty if it was erased. */
+			title: string;
+			/** @description Two machines have saved different values. */
+			undecided?: boolean;
+			version: string;
+		};
+		SchedulePaper: {
+			content: string;
+			name: string;
+		};
+		ScheduleWeek: {
+			days: string[];
+			/** @description By day and hour. */
+			items: components["schemas"]["ScheduleItem"][];
+			/** @description For Zalo, without the private items. */
+			text: string;
+			today: string;
+		};
 		Schema: {
 			/** @description The lists that fields take their codes from, by the list's id. */
 			code_lists: {
@@ -16589,6 +16900,8 @@ export interface components {
 			conflicted?: boolean;
 			/** @description The value of next in the previous page. */
 			cursor?: string;
+			/** @description Give the values of the register's derived_fields, and a tally. */
+			derived?: boolean;
 			/** @description Conditions that all have to hold. */
 			filters?: components["schemas"]["Filter"][];
 			/** @description Only records that fail a check. */
@@ -17641,6 +17954,33 @@ export interface components {
 			day: string;
 			officer: string;
 		};
+		Tally: {
+			/**
+			 * Format: int64
+			 * @description Those that live in the commune.
+			 */
+			all: number;
+			/**
+			 * Format: int64
+			 * @description Those that live here, once each.
+			 */
+			found: number;
+			/**
+			 * Format: int64
+			 * @description The people in those.
+			 */
+			people: number;
+			/**
+			 * Format: int64
+			 * @description The year of the poverty review in force; 0 if there is none.
+			 */
+			round: number;
+			/**
+			 * Format: int64
+			 * @description Those that may belong in the list, and of which that isn't known.
+			 */
+			unknown: number;
+		};
 		TargetRequest: {
 			others: string;
 			/** Format: int64 */
@@ -17817,6 +18157,8 @@ export interface components {
 		Today: {
 			/** Format: int64 */
 			as_of_ms: number;
+			/** @description For a leader: today's meetings that she chairs or attends. */
+			day?: components["schemas"]["ScheduleItem"][] | null;
 			/** @description Those that the pack's registers have. */
 			heaps: components["schemas"]["Heap"][];
 			/** @description Their lists are over a week old. */
@@ -22617,6 +22959,134 @@ export interface operations {
 				};
 				content: {
 					"application/json": components["schemas"]["HamletSlips"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"handout-list": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		requestBody?: never;
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["Handouts"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"make-handout": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		requestBody: {
+			content: {
+				"application/json": components["schemas"]["NewHandout"];
+			};
+		};
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["HandoutSaved"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"handout-view": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path: {
+				id: string;
+			};
+			cookie?: never;
+		};
+		requestBody?: never;
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["HandoutView"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"change-handout": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path: {
+				id: string;
+			};
+			cookie?: never;
+		};
+		requestBody: {
+			content: {
+				"application/json": components["schemas"]["HandoutAction"];
+			};
+		};
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["HandoutSaved"];
 				};
 			};
 			/** @description A problem */
@@ -30403,6 +30873,70 @@ export interface operations {
 					[name: string]: unknown;
 				};
 				content?: never;
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	schedule: {
+		parameters: {
+			query?: {
+				/** @description Any day of the week, as 2027-01-11. Absent: today. */
+				day?: string;
+			};
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		requestBody?: never;
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["ScheduleWeek"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"schedule-word": {
+		parameters: {
+			query?: {
+				/** @description Any day of the week, as 2027-01-11. Absent: today. */
+				day?: string;
+			};
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		requestBody?: never;
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["SchedulePaper"];
+				};
 			};
 			/** @description A problem */
 			default: {
