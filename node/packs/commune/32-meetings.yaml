@@ -12,7 +12,7 @@ collections:
     asks: [Ten, Ngay, Gio, DiaDiem, ChuTri, PhoiHop, BienBan]
     sort: {field: Ngay, desc: true}
     work: {by: ThuKy, with: PhoiHop}
-    book: {date: Ngay, later: [So, BienBan, TepDinhKem]}
+    book: {date: Ngay, later: [So, NoiBo, BienBan, TepDinhKem]}
     printed:
       title: {vi: Sổ biên bản họp, en: Register of meetings}
       columns:
@@ -24,7 +24,7 @@ collections:
         - {field: ThuKy}
         - {field: PhoiHop}
     # A mediation or a hamlet's meeting is often held at somebody's house.
-    privacy: {personal: [Ten, BienBan, DiaDiem], not_personal: [Gio]}
+    privacy: {personal: [Ten, BienBan, DiaDiem, ThanhPhan], not_personal: [Gio]}
     fields:
       - {id: 1, name: So, label: {vi: Số biên bản, en: Number}, type: text, max: 64, generated: yearly,
          generated_with: BienBan, sortable: true, search: true, policy: serial,
@@ -41,10 +41,12 @@ collections:
          hint: {vi: Các kết luận được ghi sau khi lưu, en: Conclusions are added after saving}}
       - {id: 9, name: Gio, label: {vi: Giờ họp, en: Hour}, type: text, max: 40, policy: review}
       - {id: 10, name: NoiBo, label: {vi: Không gửi Zalo, en: Keep off Zalo}, type: bool, policy: max}
+      - {id: 11, name: ThanhPhan, label: {vi: Thành phần khác, en: Others who attend}, type: text, max: 300,
+         hint: {vi: Như các phòng hay các trưởng thôn, en: Such as all departments or the hamlets' heads}}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
     sections:
       - label: {vi: Cuộc họp, en: Meeting}
-        fields: [Ten, Ngay, Gio, DiaDiem, ChuTri, ThuKy, So, PhoiHop, NoiBo, BienBan]
+        fields: [Ten, Ngay, Gio, DiaDiem, ChuTri, ThuKy, So, PhoiHop, ThanhPhan, NoiBo, BienBan]
 
   - id: conclusions
     label: {vi: Kết luận họp, en: Conclusions}

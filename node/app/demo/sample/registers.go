@@ -98,15 +98,15 @@ func (o *office) plans() {
 		inDays                          int
 		hour, title, chair, with, place string
 	}{
-		{0, "14 giờ", "Tiếp công dân định kỳ", Chairman, Chief, "Trụ sở UBND xã"},
-		{1, "8 giờ", "Kiểm tra đường liên thôn", Chairman, economy.head, "Thôn " + hamlets[0]},
-		{1, "14 giờ", "Duyệt danh sách trợ cấp", society.head, "van-hoa", "Phòng họp UBND xã"},
+		{0, "14 giờ", "Tiếp công dân định kỳ", Chairman, chancery.name, "Trụ sở UBND xã"},
+		{1, "8 giờ", "Kiểm tra đường liên thôn", Chairman, economy.name, "Thôn " + hamlets[0]},
+		{1, "14 giờ", "Duyệt danh sách trợ cấp", society.head, society.name, "Phòng họp UBND xã"},
 		{2, "8 giờ 30", "Họp trực tuyến với tỉnh", Chairman, "Các phòng", "Phòng họp UBND xã"},
 		{3, "13 giờ 30", "Họp các trưởng thôn", Chief, "Các trưởng thôn", "Hội trường"},
 	} {
 		o.add("meetings", map[string]any{
 			"Ten": p.title, "Ngay": o.hours.days[today+p.inDays].Format(time.DateOnly), "Gio": p.hour,
-			"DiaDiem": p.place, "ChuTri": p.chair, "ThuKy": Chief, "PhoiHop": []string{p.with},
+			"DiaDiem": p.place, "ChuTri": p.chair, "ThuKy": Chief, "ThanhPhan": p.with,
 		}, o.hours.reached-3*dayMinutes)
 	}
 }

@@ -25,6 +25,7 @@ const (
 	placeField   fields.Text = "DiaDiem"
 	chairField   fields.Text = "ChuTri"
 	attendField  fields.List = "PhoiHop"
+	othersField  fields.Text = "ThanhPhan"
 	privateField fields.Flag = "NoiBo"
 )
 
@@ -83,6 +84,9 @@ func itemOf(v *engine.View, people *schema.CodeList) ScheduleItem {
 	for _, stored := range attendField.Get(v.Values) {
 		code, name := person(people, stored)
 		item.attending, item.Attendees = append(item.attending, code), append(item.Attendees, name)
+	}
+	if others := othersField.Get(v.Values); others != "" {
+		item.Attendees = append(item.Attendees, others)
 	}
 	return item
 }

@@ -150,7 +150,7 @@ func TestThePaperHasTheWholeWeekAndZaloNothingPrivate(t *testing.T) {
 	o := newOffice(t, testkit.NewWorld(t).Box("01279"))
 	o.Create(Collection, values{
 		"Ngay": "2027-01-11", "Gio": "7h30", "Ten": "Giao ban <b> {{TuNgay}}", "ChuTri": "thuy", "DiaDiem": "Phòng họp",
-		"PhoiHop": []string{"kien", "Các phòng"},
+		"PhoiHop": []string{"kien"}, "ThanhPhan": "Các phòng",
 	})
 	o.Create(Collection, values{"Ngay": "2027-01-16", "Ten": "Hòa giải", "NoiBo": true})
 	wantText := `LỊCH CÔNG TÁC TUẦN

@@ -29,6 +29,7 @@ import { holderText } from '../record/holder'
 import { hidesWords } from '../record/naming'
 import { recordTexts } from '../record/texts'
 import { nextSteps, SubjectLine, WorkTable, type Work, type WorkColumns } from '../record/WorkTable'
+import { povertyField } from './derived'
 import css from './list.module.css'
 import { withSentFields } from './sentFields'
 import { outgoing } from '../../office/documents/outgoing/proposals'
@@ -160,8 +161,11 @@ const isDate = ({ type }: Field) => type === 'date' || type === 'datetime'
 function pixelsOf({ code }: Collection, field: Field, before?: Field): number | undefined {
   if (field.name === code) return 120
   if (/DienThoai/.test(field.name)) return 112
-  // The table pads a column that follows a number, which would cut the year off.
-  if (isDate(field)) return (field.type === 'date' ? 110 : 142) + (before && isNumber(before) ? 14 : 0)
+  // The table pads a column that follows a number, which would cut its end off.
+  const padding = before && isNumber(before) ? 14 : 0
+  if (isDate(field)) return (field.type === 'date' ? 110 : 142) + padding
+  if (field.name === povertyField) return 116 + padding
+  if (field.list === 'GioiTinh') return 60 + padding
   if (isNumber(field)) return field.type === 'integer' && field.label.vi.length <= shortLabel ? 76 : 116
   return field.type === 'bool' ? 90 : undefined
 }

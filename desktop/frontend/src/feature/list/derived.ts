@@ -13,7 +13,8 @@ export function withDerivedFields(collection: Collection, state: ListState, tall
   return {
     ...collection,
     fields: [...fields, ...derived.map((one) => (one.name === povertyField && round ? { ...one, label: round } : one))],
-    columns: [...new Set([...usual, ...filtered])],
+    // The relation to the head gives way, so that no name is cut on a small screen.
+    columns: [...new Set([...usual.filter((name) => name !== 'QuanHe'), ...filtered])],
   }
 }
 

@@ -12,6 +12,12 @@ export const dayOf = (ms) => new Date(ms + 7 * hourMs).toISOString().slice(0, 10
 /** @param {string} day */
 export const writtenDay = (day) => day.split('-').reverse().join('/')
 
+/** Returns "" unless the text is a day. @param {string} day */
+export function dayInWords(day) {
+  const [year, month, date] = day.split('-').map(Number)
+  return date ? `Ngày ${date} tháng ${month} năm ${year}` : ''
+}
+
 /**
  * Returns the days on which a disaster can have happened, and those to offer.
  * @param {number | undefined} heardMs What the province has last said.

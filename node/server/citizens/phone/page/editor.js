@@ -1,5 +1,6 @@
 // The screen on which he writes one form. Every change is stored at once.
 import { choicesOf, readAnswers, readValue } from './answers.js'
+import { dayInWords } from './days.js'
 import { button, h, handler, header, warn, withAttribute } from './dom.js'
 import { photoPart } from './photos.js'
 
@@ -61,14 +62,17 @@ function control(field, value, set) {
  */
 function question(field, typed, changed) {
   const fault = h('p', { className: 'bad' })
+  // A date field follows the phone's language, and may put the month first.
+  const inWords = h('p', {}, field.type === 'date' ? dayInWords(typed[field.name] || '') : '')
   const set = (/** @type {string} */ value) => {
     typed[field.name] = value
+    if (field.type === 'date') inWords.textContent = dayInWords(value)
     const read = value.trim() && (field.type === 'text' || field.type === 'long') && readValue(field, value)
     say(read && 'problem' in read ? read : undefined)
     changed()
   }
   const asked = control(field, typed[field.name] || '', set)
-  const element = h('div', {}, asked, fault)
+  const element = h('div', {}, asked, ...(field.type === 'date' ? [inWords] : []), fault)
   /** A button that fills in an answer. @param {string} text @param {string} value */
   const offer = (text, value) =>
     button(text, () => {

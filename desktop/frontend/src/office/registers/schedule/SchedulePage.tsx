@@ -4,7 +4,7 @@ import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSearch } from 'wouter'
 import { readsRegisters } from '../../../base/api/changes'
-import { useApi, useReadOnly, useRights } from '../../../base/api/queries'
+import { useApi, useReadOnly, useWithheld } from '../../../base/api/queries'
 import type { Collection, Schema } from '../../../base/api/types'
 import { plusDays, showDate } from '../../../base/format/time'
 import { useWords } from '../../../base/i18n'
@@ -33,7 +33,7 @@ export function SchedulePage({ schema }: { schema: Schema }) {
 
 const dayAndMonth = (day: string) => showDate(day).slice(0, 5)
 
-const planned = ['Ten', 'Ngay', 'Gio', 'ChuTri', 'PhoiHop', 'DiaDiem', 'NoiBo']
+const planned = ['Ten', 'Ngay', 'Gio', 'ChuTri', 'PhoiHop', 'ThanhPhan', 'DiaDiem', 'NoiBo']
 
 function Schedule({ schema, meetings }: { schema: Schema; meetings: Collection }) {
   const { t } = useWords(scheduleFirstTexts, scheduleTexts)
@@ -48,7 +48,7 @@ function Schedule({ schema, meetings }: { schema: Schema; meetings: Collection }
   const week = query.data
   const [monday = '', , , , , , sunday = ''] = week?.days ?? []
   const writes = !useReadOnly(meetings)
-  const exports = useRights().may('export')
+  const exports = !useWithheld(null, 'export')
   const word = useMutation({ mutationFn: () => api.scheduleWord(monday), onSuccess: saveWordFile })
   const [copying, setCopying] = useState(false)
   const [adding, setAdding] = useState<{ Ngay?: string } | null>(null)
@@ -88,7 +88,7 @@ function Schedule({ schema, meetings }: { schema: Schema; meetings: Collection }
     <Page title={t('schedule.title')} marks={weeks} actions={actions} width="full" query={query}>
       {(shown) => (
         <>
-          <ProblemNote error={word.error} />
+          {word.isError && <ProblemNote error={word.error} />}
           <Days week={shown} add={writes ? (on) => setAdding({ Ngay: on }) : undefined} />
           {copying && <ZaloDialog week={shown} writes={writes} close={() => setCopying(false)} />}
           {adding !== null && (

@@ -20,6 +20,7 @@ export function ZaloDialog({ week, writes, close }: { week: Week; writes: boolea
   const client = useQueryClient()
   const change = useChange()
   const toggle = useMutation({
+    scope: { id: 'schedule' }, // One after the other, so that the last one's end is the end of all.
     mutationFn: (item: Item) =>
       change('meetings', item.id, { version: item.version, values: { NoiBo: item.private !== true } }),
     // The text must have followed before it can be copied.
@@ -50,10 +51,10 @@ export function ZaloDialog({ week, writes, close }: { week: Week; writes: boolea
             label={dotted(showDate(item.day).slice(0, 5), item.hour, item.title)}
             checked={item.private !== true}
             disabled={!writes}
-            onChange={() => !toggle.isPending && toggle.mutate(item)}
+            onChange={() => toggle.mutate(item)}
           />
         ))}
-      <ProblemNote error={toggle.error} />
+      {toggle.isError && <ProblemNote error={toggle.error} />}
       <pre className={css.text} role="region" tabIndex={0} aria-label={t('week.sent')}>
         {week.text}
       </pre>
