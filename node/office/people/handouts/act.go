@@ -82,9 +82,16 @@ func (s *Service) Act(ctx context.Context, officer, id string, in HandoutAction)
 		return saved, err
 	}
 	var changes []engine.Change
+	write := func(e *entry) {
+		own := digest(key, e.row, e.kind)
+		e.id, e.officer, e.day = households.IDOf(s.Scope, Entries, own).String(), officer, s.today()
+		changes = append(changes, engine.Change{Collection: Entries, Key: own, Values: e.values(id)})
+	}
 	for _, e := range entries {
-		e.reason, e.officer, e.day = in.Reason, officer, s.today()
-		changes = append(changes, engine.Change{Collection: Entries, Key: digest(key, e.row), Values: e.values(id)})
+		e.reason = in.Reason
+		if write(e); in.Action == "again" && len(now.rows[e.row].ticks) > 0 {
+			write(now.rows[e.row].separately(e))
+		}
 	}
 	return saved, s.save(ctx, officer, crdt.ClassRecords, changes)
 }
@@ -140,12 +147,12 @@ func (a acting) add(id string) (*entry, error) {
 	if e == nil && (a.Receiver == "" || idOf(id) == households.ID{}) {
 		return nil, errChanged
 	} else if e == nil {
-		e = &entry{kind: listed, row: id, share: share{hamlet: a.Hamlet, people: 1, amount: a.due(1), proxyName: a.Receiver}}
+		e = &entry{kind: listed, row: id, name: a.Receiver, share: share{hamlet: a.Hamlet, people: 1, amount: a.due(1)}}
 	}
 	if r := a.rows[e.row]; r != nil && !r.removed {
 		return nil, nil
 	} else if r != nil {
-		e.step, e.about = int64(len(r.entries)), ids(r.listings)
+		e.step, e.about, e.name = int64(len(r.entries)), ids(r.listings), ""
 	}
 	return e, a.mayChange(e.amount)
 }
@@ -160,32 +167,16 @@ func (a acting) on(r *row) (*entry, error) {
 	switch a.Action {
 	case "change":
 		e.kind, e.share, e.about = listed, r.share, ids(r.listings)
-		if e.amount = a.amount; a.Receiver != "" || r.household+r.resident+r.damage != "" {
-			e.proxy, e.proxyName = a.receiver(r)
-		}
+		e.amount = a.amount
+		e.proxy, e.proxyName = a.receiver(r)
 		return e, a.mayChange(e.amount)
 	case "remove":
 		e.kind, e.share, e.about = removed, r.share, ids(r.listings)
 		return e, a.mayChange(amount{})
 	case "pay", "again":
-		if e.kind, e.share = paid, r.share; a.Receiver != "" {
-			e.proxy, e.proxyName = a.receiver(r)
-		}
-		switch {
-		case r.removed || a.Action == "pay" && len(r.ticks) > 0:
-			return nil, errChanged
-		case a.Action == "again" && a.Reason == "":
-			return nil, errNoReason
-		}
-		return e, nil
+		return a.pay(r, e)
 	case "back":
-		if e.about = []string{a.Tick}; len(r.ticks) > 1 {
-			e.kind = dropped
-		}
-		if !slices.Contains(ids(r.ticks), a.Tick) {
-			return nil, errChanged
-		}
-		return e, nil
+		return e, a.takeBack(r, e)
 	case "keep":
 		for _, w := range warnings {
 			e.about = append(e.about, w.facts)
@@ -196,32 +187,97 @@ func (a acting) on(r *row) (*entry, error) {
 	return e, a.settle(r, e)
 }
 
-// settle says which ticks are payments. What was settled before stays, unless nothing else is in doubt.
+// pay fills in a tick. A tick of several rows passes over those that lack someone to sign.
+func (a acting) pay(r *row, e *entry) (*entry, error) {
+	e.kind, e.share = paid, r.share
+	if a.Receiver != "" || a.receiverOf(r.share).status != households.Present {
+		e.proxy, e.proxyName = a.receiver(r)
+	}
+	isGone := func(w warning) bool {
+		return slices.Contains([]households.Status{households.Died, households.Left, households.Unlisted, mayHaveDied},
+			households.Status(w.kind))
+	}
+	lacksSigner := a.Receiver == "" && slices.ContainsFunc(a.warnings[r.id], isGone) ||
+		e.proxy+e.proxyName == "" && a.heads[r.id].status == households.Died
+	switch {
+	case r.removed || a.Action == "pay" && len(r.ticks) > 0:
+		return nil, errChanged
+	case a.Action == "again" && a.Reason == "":
+		return nil, errNoReason
+	case r.isUnsettled():
+		return nil, invalid("Hãy chốt các lần ghi của dòng này trước.", "settle this row's ticks first")
+	case lacksSigner && len(a.Rows) > 1:
+		return nil, nil
+	case lacksSigner:
+		return nil, invalid("Người nhận có thể đã mất hoặc không còn ở xã. Hãy mở dòng đó và ghi tên người đã ký nhận.",
+			"the recipient may be dead or gone; open the row, and name who has signed")
+	}
+	return e, nil
+}
+
+// separately returns the settlement that makes a new tick a payment beside those that its row has.
+func (r *row) separately(tick *entry) *entry {
+	return &entry{
+		row: r.id, kind: two, step: tick.step + 1, about: append(ids(slices.Concat(r.ticks, r.settlements)), tick.id),
+		counted: append(ids(slices.Concat(r.sure, r.open)), tick.id),
+	}
+}
+
+// takeBack takes a row's only payment back together with its repeats, one of which would otherwise count instead.
+func (a acting) takeBack(r *row, e *entry) error {
+	if !slices.Contains(ids(r.ticks), a.Tick) {
+		return errChanged
+	}
+	if e.about = []string{a.Tick}; slices.Equal(ids(r.sure), e.about) {
+		e.about = append(e.about, ids(where(r.ticks, func(tick *entry) bool {
+			return tick.id != a.Tick && !slices.Contains(r.open, tick)
+		}))...)
+	}
+	if len(e.about) < len(r.ticks) {
+		e.kind = dropped
+	}
+	return nil
+}
+
+// settle says which ticks are payments. What was settled before stays, unless nothing else is in doubt or she chooses
+// another tick. Without her choice, no tick that has its own amount or a reason becomes a repeat.
 func (a acting) settle(r *row, e *entry) error {
 	sure, open := r.sure, r.open
 	if !r.isUnsettled() {
 		sure, open = nil, r.ticks
 	}
+	if len(r.ticks) < 2 || a.Tick != "" && !slices.Contains(ids(r.ticks), a.Tick) {
+		return errChanged
+	}
+	if len(sure) == 0 {
+		sure, open = open[:1], open[1:]
+	}
+	standsOut := func(tick *entry) bool {
+		return tick.reason != "" || !slices.ContainsFunc(sure, func(s *entry) bool { return s.amount == tick.amount })
+	}
 	e.about, e.counted = ids(slices.Concat(r.ticks, r.settlements)), ids(sure)
 	switch {
-	case len(r.ticks) < 2:
-		return errChanged
 	case a.Action == two:
 		e.counted = append(e.counted, ids(open)...)
-	case len(sure) > 0:
-	case slices.Contains(ids(open), a.Tick):
-		e.counted = []string{a.Tick}
-	case slices.ContainsFunc(open, func(tick *entry) bool { return tick.amount != open[0].amount }):
-		return invalid("Có dòng mà các lần ghi khác số tiền. Hãy mở dòng đó và chọn lần ghi đúng.",
-			"a row's ticks have different amounts; open it, and choose the right one")
+	case a.Tick == "" && slices.ContainsFunc(open, standsOut):
+		return invalid("Có dòng mà các lần ghi khác số tiền hoặc có lý do riêng. Hãy mở dòng đó và chọn lần ghi đúng.",
+			"a row's ticks have different amounts, or a reason; open it, and choose the right one")
+	case a.Tick == "" || slices.Contains(e.counted, a.Tick):
+	case len(sure) > 1:
+		return invalid("Dòng này đã chốt là có nhiều lần phát. Hãy hủy lần ghi sai, rồi chốt lại.",
+			"this row was settled as several payments; take the wrong tick back, and settle it again")
 	default:
-		e.counted = ids(open[:1])
+		e.counted = []string{a.Tick}
 	}
 	return nil
 }
 
-// receiver returns the member of a row's household who has the typed name, or else that name.
+// receiver returns the member of a row's household who has the typed name, or else that name. Someone who has no
+// record doesn't sign instead of herself.
 func (a acting) receiver(r *row) (resident, name string) {
+	if names.SameWithAccents(r.typedName(), a.Receiver) {
+		return "", ""
+	}
 	home := a.roll.Homes[idOf(r.household)]
 	if p := a.roll.People[idOf(r.resident)]; home == nil && p != nil {
 		home = a.roll.Homes[p.Household]

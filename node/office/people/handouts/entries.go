@@ -18,7 +18,7 @@ const (
 	listed   = "listed"
 	removed  = "removed"
 	paid     = "paid"
-	back     = "back"    // takes back the row's only tick
+	back     = "back"    // takes back the row's only tick, or its only payment and then the repeats of that
 	dropped  = "dropped" // takes back one of several
 	one      = "one"
 	two      = "two"
@@ -47,8 +47,9 @@ type entry struct {
 	id, row, kind string
 	step          int64 // how many entries of the row its author had
 	share
+	name    string   // of someone who has no record; only her row's first listing has it, so one erasure takes it
 	about   []string // the entries that it replaces or settles, or the warnings that it answers
-	counted []string // of a settlement: the ticks that are payments
+	counted []string // of a settlement: the ticks that are payments; of a listing: see [taking]
 	known   string   // of a closing: the positions in the logs up to which it knew the entries
 
 	reason, officer, day string
@@ -63,25 +64,35 @@ func amountIn(values map[string]any) amount {
 }
 
 func entryOf(held engine.Held) (*entry, error) {
-	v := held.Values
+	e := entryIn(held.ID, held.Values)
 	at, err := engine.ParseVersion(held.Version)
-	return &entry{
-		id: held.ID.String(), row: text(v, "Dong"), kind: text(v, "Viec"), step: fields.Number("Buoc").Get(v),
+	e.at = at
+	return e, err
+}
+
+func entryIn(id crdt.RecordID, v map[string]any) *entry {
+	e := &entry{
+		id: id.String(), row: text(v, "Dong"), kind: text(v, "Viec"), step: fields.Number("Buoc").Get(v),
 		share: share{
 			text(v, FieldHousehold), text(v, FieldResident), text(v, FieldDamage), text(v, FieldHamlet),
 			fields.Number("SoKhau").Get(v), amountIn(v), text(v, FieldProxy), text(v, "TenNguoiNhan"),
 		},
 		about: strings.Fields(text(v, "Ve")), counted: strings.Fields(text(v, "DuocTinh")), known: text(v, "DaBiet"),
-		reason: text(v, "LyDo"), officer: text(v, "CanBo"), day: text(v, "Ngay"), at: at,
-	}, err
+		reason: text(v, "LyDo"), officer: text(v, "CanBo"), day: text(v, "Ngay"),
+	}
+	if e.kind == listed && e.step == 0 && e.household+e.resident+e.damage == "" {
+		e.name, e.proxyName = e.proxyName, ""
+	}
+	return e
 }
 
 func (e *entry) values(handout string) map[string]any {
 	all := map[string]any{
 		FieldHandout: handout, "Dong": e.row, "Viec": e.kind, "Buoc": e.step, FieldHousehold: e.household,
 		FieldResident: e.resident, FieldDamage: e.damage, FieldHamlet: e.hamlet, "SoKhau": e.people, "Tien": e.money,
-		"Luong": e.goods, FieldProxy: e.proxy, "TenNguoiNhan": e.proxyName, "Ve": strings.Join(e.about, " "),
-		"DuocTinh": strings.Join(e.counted, " "), "DaBiet": e.known, "LyDo": e.reason, "CanBo": e.officer, "Ngay": e.day,
+		"Luong": e.goods, FieldProxy: e.proxy, "TenNguoiNhan": cmp.Or(e.name, e.proxyName),
+		"Ve": strings.Join(e.about, " "), "DuocTinh": strings.Join(e.counted, " "), "DaBiet": e.known,
+		"LyDo": e.reason, "CanBo": e.officer, "Ngay": e.day,
 	}
 	for name, value := range all {
 		if value == "" || value == int64(0) || value == schema.Fixed(0) {
@@ -172,6 +183,9 @@ func (r *row) count() (sure, open []*entry) {
 	}
 	return sure, open
 }
+
+// typedName returns the name of a row for someone who has no record.
+func (r *row) typedName() string { return r.entries[0].name }
 
 func (r *row) isUnsettled() bool { return len(r.open) > 0 && len(r.sure)+len(r.open) > 1 }
 

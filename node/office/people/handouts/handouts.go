@@ -55,8 +55,9 @@ type Service struct {
 	// Affected returns the households of the disaster with a report's ID.
 	Affected func(ctx context.Context, report string) (damages.List, damages.Disaster, error)
 
-	mu      sync.Mutex // guards numbers, and is held from reading a hand-out until a change to it is saved
+	mu      sync.Mutex // guards the caches, and is held from reading a hand-out until a change to it is saved
 	numbers memo.Cache[uint64, map[string]string]
+	takings memo.Cache[uint64, map[string][]taking] // by what they name
 }
 
 type (

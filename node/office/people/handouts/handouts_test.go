@@ -381,7 +381,7 @@ func TestWarningsFollowTodaysResidents(t *testing.T) {
 	a.node.Edit(households.Residents, deadHead, map[string]any{"TinhTrang": "died"})
 	a.node.Edit(households.Residents, goneHead, map[string]any{"TinhTrang": "left"})
 	a.expect("Hờ A Đi", 0, 0, "left")
-	a.expect("Lý Văn Rạng", 0, 0, "died")
+	a.expect("Lý Văn Rạng", 0, 0, "died", "fewer")
 	a.act(HandoutAction{Action: "change", Money: "600000", Receiver: "lý văn con"}, "Lý Văn Rạng")
 	a.expect("Lý Văn Rạng", 0, 0)
 	same(t, "who signs", a.row("Lý Văn Rạng").Receiver, "Lý Văn Con")
@@ -391,28 +391,212 @@ func TestWarningsFollowTodaysResidents(t *testing.T) {
 	a.expect("Nông Văn Đại", 0, 0, "twice")
 }
 
-func TestADisastersStoredAmountsConvertOnlyAsSheSays(t *testing.T) {
-	a := newOffice(t)
-	const day = "2026-11-20"
+const day = "2026-11-20"
+
+// afterDisaster returns an office whose register of damage has amounts for An, and a request for a hand-out of it.
+func afterDisaster(t *testing.T) (a *machine, in NewHandout, damage households.ID) {
+	a = newOffice(t)
 	a.node.Create(damages.Collection, map[string]any{
 		"ChuHo": an, "Ngay": day, "Thon": "Nà Pò", "HoTro": int64(5e6), "Gao": int64(30),
 	})
+	damage = a.node.All(damages.Collection)[0].ID
 	a.node.Create(damages.Collection, map[string]any{
 		"ChuHo": "Lò Văn Ba", "Ngay": day, "Thon": "na po", "SoKhau": int64(3), "Chet": int64(1),
 	})
-	in := gifts
+	in = gifts
 	in.From, in.Report = damages.Collection, day
-	_, err := a.Make(t.Context(), "Hoa", in, nil)
-	same(t, "without her word", node.CodeOf(err), node.Invalid)
+	return a, in, damage
+}
+
+func TestADisastersStoredAmountsConvertOnlyAsSheSays(t *testing.T) {
 	for stored, want := range map[string][2]HandoutAmount{
 		"paid": {{5_600_000, 97.5}, {5e6, 30}}, "unpaid": {{5_600_000, 97.5}, {}}, "ignored": {{1_200_000, 67.5}, {}},
 	} {
-		in.Stored, in.Key = stored, stored
+		a, in, _ := afterDisaster(t)
+		_, err := a.Make(t.Context(), "Hoa", in, nil)
+		same(t, "without her word", node.CodeOf(err), node.Invalid)
+		in.Stored = stored
 		a.make(in)
 		same(t, stored, [2]HandoutAmount{a.view().Totals.Planned, a.view().Totals.Low}, want)
 		a.expect("Lò Văn Ba", 0, 0, "casualty")
 		same(t, "the sheets for two spellings of a hamlet", len(a.view().Hamlets), 1)
 	}
+}
+
+func TestStoredAmountsAreTakenOnce(t *testing.T) {
+	a, in, damage := afterDisaster(t)
+	for _, stored := range []string{"ignored", "paid"} {
+		in.Stored, in.Key = stored, stored
+		a.make(in)
+	}
+	first := a.id
+	for _, stored := range []string{"paid", "unpaid"} {
+		in.Stored, in.Key = stored, stored+" again"
+		_, err := a.Make(t.Context(), "Hoa", in, nil)
+		same(t, in.Key+" is refused", err != nil && node.CodeOf(err) == node.Invalid, true)
+	}
+
+	a.node.Create(damages.Collection, map[string]any{"ChuHo": "Vi Văn Sau", "Ngay": day, "HoTro": int64(2e6)})
+	in.Stored, in.Key = "paid", "a further household"
+	a.make(in)
+	same(t, "the rows", a.view().Totals.Rows, 2)
+	same(t, in.Key, a.view().Totals.Low, HandoutAmount{Money: 2e6})
+
+	a.node.Edit(damages.Collection, damage, map[string]any{"HoTro": int64(8e6)})
+	in.Key = "a raised amount"
+	a.make(in)
+	same(t, in.Key, a.view().Totals.Low, HandoutAmount{Money: 3e6})
+	a.expect(an, 3e6, 3e6)
+	a.id = first
+	a.expect(an, 5e6, 5e6)
+}
+
+func TestStoredAmountsThatTwoMachinesTookGetAWarning(t *testing.T) {
+	a, in, _ := afterDisaster(t)
+	b := a.laptop("Đức")
+	in.Stored = "paid"
+	a.make(in)
+	in.Stored, in.Key = "unpaid", "another key"
+	b.make(in)
+	a.world.Sync(a.node, b.node)
+	a.expect(an, 5e6, 5e6, "stored_twice")
+	b.expect(an, 0, 0, "stored_twice")
+	b.do("remove", an)
+	a.world.Sync(a.node, b.node)
+	a.expect(an, 5e6, 5e6)
+	b.expect(an, 0, 0)
+}
+
+func TestPayingAgainIsASeparatePayment(t *testing.T) {
+	a, b := withOneRow(t)
+	a.do("pay", an)
+	b.do("pay", an)
+	again := a.request(HandoutAction{Action: "again", Reason: "Gạo bị ướt"}, an)
+	testkit.Check(t, a.send(again))
+	testkit.Check(t, a.send(again))
+	a.expect(an, 1_200_000, 1_200_000)
+	a.sync(b)
+	a.expect(an, 1_200_000, 1_800_000, "ticked_twice")
+	a.refuses(node.Invalid, again, an)
+	a.do("one", an)
+	a.expect(an, 1_200_000, 1_200_000)
+
+	a.sync(b)
+	a.act(again, an)
+	b.act(again, an)
+	a.sync(b)
+	a.refuses(node.Invalid, HandoutAction{Action: "one"}, an)
+}
+
+func TestTheChosenTickReplacesASettledOne(t *testing.T) {
+	for _, first := range []string{"one", "two"} {
+		a, b := withOneRow(t)
+		third := a.laptop("Mai")
+		third.act(HandoutAction{Action: "change", Money: "900000"}, an)
+		for _, m := range []*machine{a, b, third} {
+			m.do("pay", an)
+		}
+		a.sync(b)
+		a.do(first, an)
+		a.sync(third)
+		a.refuses(node.Invalid, HandoutAction{Action: "one"}, an)
+		if chosen := (HandoutAction{Action: "one", Tick: a.tickOf("Mai", an)}); first == "one" {
+			a.act(chosen, an)
+			a.expect(an, 900_000, 900_000)
+		} else { // Nothing says which of the two payments it would replace.
+			a.refuses(node.Invalid, chosen, an)
+		}
+	}
+}
+
+func TestASettlementThatChangesAClosedTotalIsShown(t *testing.T) {
+	a, b := tickedTwice(t)
+	a.do("one", an)
+	a.sync(b)
+	b.do("two", an)
+	a.do("close")
+	a.sync(b)
+	a.expect(an, 1_200_000, 1_200_000, "late")
+}
+
+func TestTakingBackTheOnlyPaymentTakesItsRepeats(t *testing.T) {
+	a, b := tickedTwice(t)
+	a.act(HandoutAction{Action: "one", Tick: a.tickOf("Hoa", an)}, an)
+	a.sync(b)
+	a.takeBack("Hoa", an)
+	a.expect(an, 0, 0)
+	b.do("two", an)
+	a.sync(b)
+	a.expect(an, 0, 0, "all_taken_back")
+}
+
+const typedName = "Vi Thị Lạ"
+
+func (m *machine) addTyped() {
+	id := households.IDOf(m.Scope, Entries, "typed").String()
+	testkit.Check(m.t, m.send(HandoutAction{Action: "add", Rows: map[string]int64{id: 0}, Receiver: typedName}))
+}
+
+func TestATypedRecipientKeepsHerNameWhenAnotherSigns(t *testing.T) {
+	a, _ := withOneRow(t)
+	a.addTyped()
+	a.act(HandoutAction{Action: "change", Money: "600000", Receiver: "Vi Văn Thay"}, typedName)
+	same(t, "who signs", a.row(typedName).Receiver, "Vi Văn Thay")
+	a.act(HandoutAction{Action: "change", Money: "600000", Receiver: typedName}, typedName)
+	same(t, "who signs", a.row(typedName).Receiver, "")
+}
+
+func TestATypedNameIsStoredOnce(t *testing.T) {
+	a, _ := withOneRow(t)
+	a.addTyped()
+	a.do("remove", typedName)
+	a.addTyped()
+	a.act(HandoutAction{Action: "change", Money: "900000"}, typedName)
+	a.do("pay", typedName)
+	for _, e := range a.row(typedName).History {
+		same(t, "who signs instead, by the entry "+e.Kind, e.Receiver, "")
+	}
+	copies := 0
+	for _, e := range a.node.All(Entries) {
+		if e.Values["TenNguoiNhan"] != nil {
+			copies++
+		}
+	}
+	same(t, "the entries with her name", copies, 1)
+}
+
+func TestNoTickHasADeadManSign(t *testing.T) {
+	a := newOffice(t)
+	const dead = "Lý Văn Rạng"
+	first, head := a.home("Hạ", born(dead, 1938), born("Lý Văn Con", 1970))
+	second, _ := a.home("Hạ", born(an, 1950))
+	a.make(NewHandout{Key: "key", Title: "Quà", From: households.Households, Money: "600000"}, first, second)
+	a.node.Edit(households.Residents, head, map[string]any{"TinhTrang": "died"})
+	a.do("pay", dead, an)
+	a.expect(an, 600_000, 600_000)
+	a.expect(dead, 0, 0, "died")
+	a.do("keep", dead)
+	a.refuses(node.Invalid, HandoutAction{Action: "pay"}, dead)
+	a.act(HandoutAction{Action: "pay", Receiver: "Lý Văn Con"}, dead)
+	a.expect(dead, 600_000, 600_000)
+}
+
+func TestADeathGetsAWarningWhoeverSigns(t *testing.T) {
+	a := newOffice(t)
+	home, _ := a.home("Hạ", born(an, 1950))
+	member := a.add(households.Resident{Name: "Lò Văn Già", Household: idOf(home), Hamlet: "Hạ"})
+	a.make(gifts, home)
+	ofHomes := a.id
+	a.make(NewHandout{Key: "key", Title: "Mừng thọ", From: households.Residents, Money: "600000"}, member.String())
+	a.act(HandoutAction{Action: "change", Money: "600000", Receiver: an}, "Lò Văn Già")
+	a.node.Edit(households.Residents, member, map[string]any{"TinhTrang": "died"})
+	t.Run("a person with a proxy", func(t *testing.T) {
+		same(t, "the warnings", a.row("Lò Văn Già").Warnings, []string{"died"})
+	})
+	a.id = ofHomes
+	a.expect(an, 0, 0, "fewer")
+	a.act(HandoutAction{Action: "change", Money: "600000", Quantity: "22,5"}, an)
+	a.expect(an, 0, 0)
 }
 
 func TestBadAmountsAreRefused(t *testing.T) {

@@ -86,7 +86,7 @@ func (s *Service) Make(ctx context.Context, officer string, in NewHandout, list 
 	}
 	key := in.Key // With the rows in it, a second try continues the first only if the list is still the same.
 	for _, e := range entries {
-		key = digest(key, e.row, e.kind, e.share)
+		key = digest(key, e.row, e.kind, e.share, e.counted)
 	}
 	made.ID = households.IDOf(s.Scope, Collection, key).String()
 	var changes []engine.Change
@@ -182,7 +182,8 @@ func (s *Service) listings(ctx context.Context, b *book, in NewHandout, list []s
 	return slices.SortedFunc(maps.Values(rows), func(a, b *entry) int { return cmp.Compare(a.row, b.row) }), nil
 }
 
-// affected returns the entries for the households that a disaster has hit.
+// affected returns the entries for the households that a disaster has hit. It leaves out those whose stored
+// amounts other hand-outs have taken, unless those amounts are ignored.
 func (s *Service) affected(
 	ctx context.Context, b *book, roll *households.Roll, in NewHandout, only []string,
 ) (all []*entry, err error) {
@@ -195,6 +196,7 @@ func (s *Service) affected(
 		code := s.Pack().Successors.Hamlets.Successor(item.Code)
 		codes[households.HamletName(s.Pack(), code)] = code
 	}
+	var hasNew, hasOld bool // of the stored amounts
 	for _, home := range list.Households {
 		v, first := home.Values, home.Entries[0].ID.String()
 		if len(only) > 0 && !slices.Contains(only, first) {
@@ -211,6 +213,16 @@ func (s *Service) affected(
 		e.amount = b.due(e.people)
 		stored := amount{fields.Number("HoTro").Get(v), schema.Fixed(fields.Number("Gao").Get(v)) * schema.FixedOne}
 		isTaken := stored != amount{} && in.Stored != "ignored"
+		if isTaken {
+			if stored, e.counted, err = s.untaken(home, stored); err != nil {
+				return nil, err
+			}
+			if stored == (amount{}) {
+				hasOld = true
+				continue
+			}
+			hasNew = true
+		}
 		isOpen := func(field string) bool {
 			return field == "Dot" || field == "SoKhau" && (in.MoneyEach || in.GoodsEach) ||
 				isTaken && (field == "HoTro" || field == "Gao")
@@ -232,6 +244,10 @@ func (s *Service) affected(
 		if all = append(all, e); isTaken && in.Stored == paid {
 			all = append(all, &entry{kind: paid, row: e.row, step: 1, share: e.share})
 		}
+	}
+	if hasOld && !hasNew {
+		return nil, invalid("Số tiền và gạo ghi trong sổ đã được đưa vào một đợt cấp phát khác. Hãy mở đợt đó.",
+			"another hand-out has taken the money and rice in the register; open that one")
 	}
 	return all, nil
 }

@@ -79,7 +79,7 @@ type HandoutRow struct {
 	Due      HandoutAmount  `json:"due"`
 	Low      HandoutAmount  `json:"low"`
 	High     HandoutAmount  `json:"high"`
-	Warnings []string       `json:"warnings,omitempty" enum:"ticked_twice,changed_apart,late,paid_removed,paid_differs,all_taken_back,died,left,unlisted,casualty,nobody,nothing,twice"`
+	Warnings []string       `json:"warnings,omitempty" enum:"ticked_twice,changed_apart,late,paid_removed,paid_differs,all_taken_back,died,left,unlisted,casualty,nobody,fewer,nothing,twice,stored_twice"`
 	History  []HandoutEntry `json:"history,omitempty" doc:"Left out while the row is as it was made."`
 }
 
@@ -194,7 +194,7 @@ func (v *survey) show(r *row) HandoutRow {
 		ID: r.id, Version: len(r.entries), Name: head.name, Born: head.born, Status: string(head.status),
 		Household: r.household, Members: r.people, Removed: r.removed, Due: r.shown(), Low: low.shown(), High: high.shown(),
 	}
-	if receiver := v.receiverOf(r.share); receiver.status == households.Present && r.household+r.resident+r.damage != "" {
+	if receiver := v.receiverOf(r.share); receiver.status == households.Present {
 		shown.Receiver = receiver.name
 	}
 	for _, w := range v.warnings[r.id] {

@@ -71,11 +71,18 @@ func (s *Service) survey(id string) (*survey, error) {
 			all[p.ID.String()] = schema.Number(p.Number)
 		})
 	})
-	twins := v.twins(numbers)
-	for _, r := range b.rows {
-		v.warn(r, twins[r.id])
+	if err != nil {
+		return nil, err
 	}
-	return v, err
+	twins, books := v.twins(numbers), map[string]*book{}
+	for _, r := range b.rows {
+		rivals, err := s.rivals(id, r, books)
+		if err != nil {
+			return nil, err
+		}
+		v.warn(r, twins[r.id], rivals)
+	}
+	return v, nil
 }
 
 func (s *Service) resident(roll *households.Roll, id string) (person, error) {
@@ -107,7 +114,7 @@ func (s *Service) head(roll *households.Roll, r *row, dead map[string]bool) (p p
 		values, err = s.held(households.Households, r.household)
 		p.name = text(values, "ChuHo")
 	default:
-		p.name = r.proxyName
+		p.name = r.typedName()
 	}
 	if p.status == households.Present && fields.Number("Chet").Get(damage)+fields.Number("MatTich").Get(damage) > 0 {
 		p.status = mayHaveDied
@@ -188,7 +195,16 @@ func (v *survey) receiverOf(s share) person {
 	return person{name: s.proxyName, status: households.Present}
 }
 
-func (v *survey) warn(r *row, twins []string) {
+// hasFewer reports whether a row's share is still the one for more members than its household has today.
+func (v *survey) hasFewer(r *row, home *households.Home) bool {
+	if home == nil || len(home.Members) == 0 || int64(len(home.Members)) >= r.people {
+		return false
+	}
+	then, now := v.due(r.people), v.due(int64(len(home.Members)))
+	return r.money == then.money && now.money < then.money || r.goods == then.goods && now.goods < then.goods
+}
+
+func (v *survey) warn(r *row, twins, rivals []string) {
 	var answered []string
 	for _, e := range ofKind(r.entries, kept) {
 		answered = append(answered, e.about...)
@@ -209,8 +225,18 @@ func (v *survey) warn(r *row, twins []string) {
 	differing := where(r.ticks, func(tick *entry) bool {
 		return (r.removed || tick.amount != r.amount) && slices.Contains(slices.Concat(r.sure, r.open), tick)
 	})
-	late := where(r.entries, func(e *entry) bool { return v.late[e.id] && e.kind != one && e.kind != two })
+	// A first settlement only narrows a range that has its own warning. One that replaces another changes a total.
+	settlements := ofKind(r.entries, one, two)
+	late := where(r.entries, func(e *entry) bool {
+		isFirst := slices.Contains(settlements, e) && len(standing(settlements, []*entry{e})) == len(settlements)
+		return v.late[e.id] && !isFirst
+	})
 	backs := ofKind(r.entries, back, dropped)
+	tookPayment := func(e *entry) bool { // as a repeat, while another machine settled it as a payment
+		return slices.ContainsFunc(r.settlements, func(s *entry) bool {
+			return slices.ContainsFunc(s.counted, func(tick string) bool { return slices.Index(e.about, tick) > 0 })
+		})
+	}
 	home := v.roll.Homes[idOf(r.household)]
 	slices.Sort(twins)
 
@@ -219,10 +245,18 @@ func (v *survey) warn(r *row, twins []string) {
 	add(len(late) > 0, "late", ids(late))
 	add(len(differing) > 0 && r.removed, "paid_removed", ids(differing))
 	add(len(differing) > 0 && !r.removed, "paid_differs", ids(differing), r.amount)
-	// Each officer took back one tick, and believed that the other would stay.
-	add(waits && len(backs) > 0 && backs[len(backs)-1].kind == dropped, "all_taken_back", ids(backs))
+	// An officer believed that a payment would stay, and another took it back.
+	add(waits && len(backs) > 0 && (backs[len(backs)-1].kind == dropped || slices.ContainsFunc(backs, tookPayment)),
+		"all_taken_back", ids(backs))
 	add(waits && signer.status != households.Present, string(signer.status), cmp.Or(r.proxy, r.resident))
+	if own := v.heads[r.id].status; v.flag("TheoNguoi") { // A person's gift is her own, whoever signs for it.
+		add(waits && own != households.Present && own != signer.status, string(own), r.resident)
+	}
 	add(waits && signer.status == households.Present && home != nil && len(home.Members) == 0, "nobody")
+	if waits && v.hasFewer(r, home) {
+		add(true, "fewer", len(home.Members))
+	}
 	add(waits && r.amount == amount{}, "nothing")
 	add(len(twins) > 0, "twice", slices.Compact(twins))
+	add(len(rivals) > 0, "stored_twice", rivals)
 }

@@ -34,6 +34,9 @@ const holds = {
   rows: () => true,
 }
 const isTickedTwice = (row: Row) => row.warnings?.includes('ticked_twice') === true
+const lacksSigner = (row: Row) =>
+  (row.status === 'died' && row.receiver === undefined) ||
+  row.warnings?.some((kind) => ['died', 'left', 'unlisted', 'casualty'].includes(kind)) === true
 const isKeepable = (row: Row) => row.warnings?.some((kind) => !['ticked_twice', 'changed_apart'].includes(kind))
 
 export function OneHandout({ handout }: { handout: Handout }) {
@@ -92,13 +95,13 @@ export function OneHandout({ handout }: { handout: Handout }) {
   const stepOf = (line: Line) => {
     const [warning] = line.warnings ?? []
     if (warning === undefined && !mayPay(line)) return null
-    const isGone = ['died', 'left', 'unlisted', 'casualty'].includes(warning ?? '')
-    const look = isTickedTwice(line) ? 'compare' : isGone ? 'chooseReceiver' : 'look'
-    const run = () => (warning ? setOpened(line.id) : act.mutate({ action: 'pay', rows: seen([line]) }))
+    const needsLook = warning !== undefined || lacksSigner(line)
+    const look = isTickedTwice(line) ? 'compare' : lacksSigner(line) && isUnpaid(line) ? 'chooseReceiver' : 'look'
+    const run = () => (needsLook ? setOpened(line.id) : act.mutate({ action: 'pay', rows: seen([line]) }))
     // The next row may move under the pointer, so the second half of a double click does nothing.
     return (
       <Button variant="default" size="xs" onClick={({ detail }) => detail <= 1 && run()}>
-        {t(`handouts.${warning ? look : 'pay'}`)}
+        {t(`handouts.${needsLook ? look : 'pay'}`)}
       </Button>
     )
   }
@@ -117,7 +120,7 @@ export function OneHandout({ handout }: { handout: Handout }) {
   const step: Column<Line> = { id: 'step', header: t('benefits.actions'), kind: 'actions', cell: stepOf }
   const title = handout.title || t('handouts.erased')
   const make: Offer['make'] = (format, watch) =>
-    api.exportTable({ ...toTable({ handout, hamlets }), title, format }, watch)
+    api.exportTable({ ...toTable({ handout, hamlets }), title: title.slice(0, 100), format }, watch)
   const more = [
     ...(writes && !handout.closed ? [{ label: t('handouts.add'), run: () => setDialog('add') }] : []),
     { label: t('handouts.files'), run: () => setDialog('files') },
@@ -165,7 +168,7 @@ export function OneHandout({ handout }: { handout: Handout }) {
             ...handout.hamlets.map(({ code, name }) => ({ value: `:${code}`, label: name || t('handouts.noHamlet') })),
           ]}
         />
-        {forChosen('pay', mayPay)}
+        {forChosen('pay', (line) => mayPay(line) && !lacksSigner(line))}
         {forChosen('one', isTickedTwice)}
         {forChosen('two', isTickedTwice)}
         {forChosen('keep', isKeepable)}

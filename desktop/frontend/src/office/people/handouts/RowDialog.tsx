@@ -58,7 +58,8 @@ export function RowDialog({ handout, row, writes, close }: Props) {
     />
   )
   const isTwice = ticks.length > 1 && maySettle
-  const differ = new Set(ticks.map(({ amount }) => JSON.stringify(amount))).size > 1
+  const differ =
+    new Set(ticks.map(({ amount }) => JSON.stringify(amount))).size > 1 || ticks.some(({ reason }) => reason)
   const columns: Column<Entry>[] = [
     {
       id: 'kind',

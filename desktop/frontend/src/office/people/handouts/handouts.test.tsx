@@ -46,7 +46,7 @@ it('exports columns that add up to their totals', () => {
   expect(last?.map((_, i) => lines.reduce((sum, line) => sum + (line[i] ?? 0), 0))).toEqual(last)
 })
 
-it('settles a row, and ticks only the unpaid of those that are selected', async () => {
+it('settles a row, and ticks only those selected rows that are unpaid and have someone to sign', async () => {
   const changeHandout = vi.fn(() => Promise.resolve({ id: 'h' }))
   await draw(<OneHandout handout={handout} />, { api: fakeApi<typeof handoutsCalls>({ changeHandout }) })
   fireEvent.click(await screen.findByRole('button', { name: 'So sánh' }))
@@ -55,6 +55,6 @@ it('settles a row, and ticks only the unpaid of those that are selected', async 
   expect(changeHandout).toHaveBeenCalledWith('h', expect.objectContaining({ action: 'one', rows: { b: 3 } }))
   fireEvent.click(screen.getByRole('button', { name: /^Cả đợt/ }))
   fireEvent.click(screen.getByRole('checkbox', { name: /mọi dòng/ }))
-  fireEvent.click(screen.getByRole('button', { name: 'Đã phát: 2 dòng' }))
-  await waitFor(() => expect(changeHandout).toHaveBeenCalledWith('h', { action: 'pay', rows: { a: 1, c: 1 } }))
+  fireEvent.click(screen.getByRole('button', { name: 'Đã phát: 1 dòng' }))
+  await waitFor(() => expect(changeHandout).toHaveBeenCalledWith('h', { action: 'pay', rows: { a: 1 } }))
 })
