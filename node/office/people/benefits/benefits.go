@@ -63,9 +63,10 @@ type Service struct {
 	survey   memo.Cache[version, *survey]
 	requests requestCache
 
-	rolling sync.Mutex // guards the roll and its mirror, which stay empty until somebody asks
-	roll    memo.Cache[version, *households.Roll]
-	mirror  mirror
+	rolling   sync.Mutex // guards the roll and its mirror, which are empty unless somebody has just asked
+	roll      memo.Cache[version, *households.Roll]
+	mirror    mirror
+	rollAsked time.Time
 }
 
 // New returns a Service, which reads nothing until it is asked.
@@ -79,11 +80,12 @@ func New(cfg Config) *Service {
 // Part returns what the feature adds to an office's node.
 func (s *Service) Part() part.Part {
 	p := part.Part{Name: "benefits", Findings: []findings.Rule{s.decidedApart, s.preparedInVain}}
+	p.Loops = []loop.Loop{{Name: "benefits.release", Run: s.releaseIfIdle, Every: time.Minute, InStep: true}}
 	if s.cfg.Publishes {
 		// It runs by the clock, and doesn't watch the registers: an import would have it read them after every batch.
-		p.Loops = []loop.Loop{{
+		p.Loops = append(p.Loops, loop.Loop{
 			Name: "benefits.counts", Run: s.Publish, Delay: 10 * time.Second, Every: time.Minute, Wake: s.decided,
-		}}
+		})
 	}
 	return p
 }

@@ -67,8 +67,15 @@ func TestFindingsArePartialUntilAListOfTheInterruptedKindEnds(t *testing.T) {
 
 func TestOnlyOneMachinePublishes(t *testing.T) {
 	pack := func() *schema.Pack { return testkit.Pack(t) }
-	testkit.Equal(t, "a laptop's loops", len(New(Config{Env: part.Env{Pack: pack}}).Part().Loops), 0)
-	testkit.Equal(t, "the main machine's", len(New(Config{Env: part.Env{Pack: pack}, Publishes: true}).Part().Loops), 1)
+	for publishes, want := range map[bool]string{false: "benefits.release", true: "benefits.release benefits.counts"} {
+		var names []string
+		for _, l := range New(Config{Env: part.Env{Pack: pack}, Publishes: publishes}).Part().Loops {
+			names = append(names, l.Name)
+		}
+		if got := strings.Join(names, " "); got != want {
+			t.Errorf("publishes %t: got the loops %q, want %q", publishes, got, want)
+		}
+	}
 }
 
 func TestHamletsThatDoNotFitAreSummed(t *testing.T) {

@@ -2,11 +2,15 @@ package benefits
 
 import (
 	"cmp"
+	"context"
+	"maps"
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/node/base/memo"
 	"github.com/vungxa/vungxa/node/base/text/names"
 	"github.com/vungxa/vungxa/node/office/people/households"
+	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -15,6 +19,7 @@ import (
 func (s *Service) Roll() (*households.Roll, error) {
 	s.rolling.Lock()
 	defer s.rolling.Unlock()
+	s.rollAsked = s.cfg.Now()
 	current, now, err := s.version()
 	if err != nil {
 		return nil, err
@@ -28,21 +33,49 @@ func (s *Service) Roll() (*households.Roll, error) {
 		if err != nil {
 			return nil, err
 		}
+		if err := c.coverByRows(&s.mirror, covered); err != nil {
+			return nil, err
+		}
 		roll := &households.Roll{Round: c.summary.Round}
 		c.addHomes(roll, current, covered)
+		c.addUnplaced(roll, covered, c.outlook.Today().LatestRound(now))
 		c.addPeople(roll, current.pack, covered, now)
 		return roll, nil
 	})
 }
 
-func (c *commune) addHomes(roll *households.Roll, v version, covered households.Coverage) {
-	successor := v.pack.Successors.Hamlets.Successor
-	// A poverty list that only adds to the earlier ones names no hamlets, and so is known by its rows.
+// rollKept is how long the roll and its mirror, which have every resident's name, stay in memory unasked.
+const rollKept = 5 * time.Minute
+
+func (s *Service) releaseIfIdle(context.Context) error {
+	s.rolling.Lock()
+	defer s.rolling.Unlock()
+	if s.cfg.Now().Sub(s.rollAsked).Abs() >= rollKept {
+		s.roll = memo.Cache[version, *households.Roll]{}
+		clear(s.mirror.registers)
+	}
+	return nil
+}
+
+// coverByRows lets a whole poverty list that names no hamlets speak for those of its households. A list that only adds
+// to the earlier ones speaks for none.
+func (c *commune) coverByRows(from households.Reader, covered households.Coverage) error {
+	byRows := map[households.ID]bool{}
+	err := from.EachRecord(households.Copies, func(id households.ID, _ int64, values map[string]any) error {
+		byRows[id] = fields.Text(households.FieldCoveredHamlets).Get(values) == households.NoHamlet &&
+			households.CopyOf(id, values).ImportedMS != 0
+		return nil
+	})
 	for home, r := range c.reviews {
-		if r.Copy != (households.ID{}) {
+		if byRows[r.Copy] {
 			covered.Add(households.PovertyList, c.homes[home].Hamlet, households.ClassGroup(r.Year, r.Class))
 		}
 	}
+	return err
+}
+
+func (c *commune) addHomes(roll *households.Roll, v version, covered households.Coverage) {
+	successor := v.pack.Successors.Hamlets.Successor
 	isListed := func(hamlet string, class households.Class) bool {
 		return covered.Has(households.PovertyList, hamlet, households.ClassGroup(roll.Round, class)) ||
 			covered.Has(households.PovertyList, hamlet, households.ClassGroup(roll.Round-1, class))
@@ -65,8 +98,28 @@ func (c *commune) addHomes(roll *households.Roll, v version, covered households.
 	for id := range c.homes {
 		roll.Homes[id] = cmp.Or(roll.Homes[v.merges.Home(id)], roll.Homes[id])
 	}
+}
+
+// addUnplaced takes the rows without a household that are in force. Last round's are, until a newer list covers them.
+func (c *commune) addUnplaced(roll *households.Roll, covered households.Coverage, latest int) {
+	hamlets := map[string]bool{}
+	for _, home := range roll.Homes {
+		hamlets[home.Hamlet] = true
+	}
+	isReplaced := func(r households.Review) bool {
+		lacks := func(hamlet string) bool {
+			return hamlet != "" && !covered.Has(households.PovertyList, hamlet, households.ClassGroup(roll.Round, r.Class))
+		}
+		if r.Hamlet != "" {
+			return !lacks(r.Hamlet)
+		}
+		return !slices.ContainsFunc(slices.Collect(maps.Keys(hamlets)), lacks)
+	}
 	for _, r := range c.listed {
-		if c.isUnplaced(r) && r.Year == roll.Round && r.Class != households.NotPoor {
+		if !c.isUnplaced(r) || r.Class == households.NotPoor || r.Year > latest {
+			continue
+		}
+		if r.Year >= roll.Round || r.Year == roll.Round-1 && !isReplaced(r) {
 			roll.Unplaced = append(roll.Unplaced, r.Hamlet)
 		}
 	}
