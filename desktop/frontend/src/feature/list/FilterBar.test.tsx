@@ -41,6 +41,24 @@ const chips = () => [...document.querySelectorAll('[data-filter]')].map((chip) =
 const press = (name: string) => userEvent.click(screen.getByRole('button', { name }))
 
 describe('a list with derived fields', () => {
+  it('says what its count lacks, and which of its rows it leaves out', async () => {
+    const homes: Collection = {
+      ...boats,
+      id: 'households',
+      derived_fields: [field('RaSoat', 'code', { filter: true })],
+      derived_columns: ['Ten', 'RaSoat'],
+    }
+    const tally = { found: 5, all: 5, people: 9, unknown: 0, round: 2026, unlisted: 2, unplaced: 3 }
+    const search = () => Promise.resolve({ items: [boat()], tally, total: 9, next: null, as_of_ms: nodeState.now_ms })
+    await draw(<ListPage schema={schema} collection={homes} />, { api: fakeApi({ search }) })
+    await screen.findByRole('columnheader', { name: 'Rà soát 2026' })
+    await openPicker('can ngheo{Enter}')
+    expect((await screen.findByText(/^5 trên/)).textContent).toBe(
+      '5 trên 5 hộ · 9 người · chưa rõ ở 2 thôn thiếu danh sách nhân khẩu · 3 dòng hộ nghèo chưa rõ là hộ nào · ' +
+        'thêm 4 dòng không tính (không còn ở xã hoặc đã gộp)',
+    )
+  })
+
   it('shows and filters them, names the review, and counts those who live here', async () => {
     const homes: Collection = {
       ...boats,

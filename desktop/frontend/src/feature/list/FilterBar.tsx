@@ -166,6 +166,9 @@ function Found({ collection, state, counts, total, tally }: Props) {
       t(ofHomes ? 'filter.homes' : 'filter.persons', { found: shown(tally.found), all: shown(tally.all) }),
       ofHomes && t('filter.people', { people: shown(tally.people) }),
       tally.unknown > 0 && t('filter.unknown', { unknown: shown(tally.unknown) }),
+      tally.unlisted !== undefined && t('filter.unlisted', { hamlets: shown(tally.unlisted) }),
+      tally.unplaced !== undefined && t('filter.unplaced', { rows: shown(tally.unplaced) }),
+      total !== undefined && total > tally.found && t('filter.uncounted', { rows: shown(total - tally.found) }),
     )
   return (
     <span className={css.found} role="status">

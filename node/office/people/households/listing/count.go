@@ -66,17 +66,36 @@ type Tally struct {
 	Unknown int `json:"unknown" doc:"Those that may belong in the list, and of which that isn't known."`
 	All     int `json:"all" doc:"Those that live in the commune."`
 	Round   int `json:"round" doc:"The year of the poverty review in force; 0 if there is none."`
+
+	Unlisted int `json:"unlisted,omitempty" doc:"The hamlets asked about that no list of residents covers."`
+	Unplaced int `json:"unplaced,omitempty" doc:"If it is by poverty: the poverty lists' rows without a household."`
+}
+
+// addGaps counts what the registers lack in one of today's hamlets, or with "" in the commune.
+func (t *Tally) addGaps(roll *households.Roll, hamlet string, where []Condition) {
+	for _, code := range roll.Unlisted {
+		if hamlet == "" || code == hamlet {
+			t.Unlisted++
+		}
+	}
+	if !slices.ContainsFunc(where, func(c Condition) bool { return c.Field == Poverty }) {
+		return
+	}
+	for _, code := range roll.Unplaced {
+		if hamlet == "" || code == hamlet || code == "" {
+			t.Unplaced++
+		}
+	}
 }
 
 // add counts a row, and reports whether it meets the conditions.
 func (t *Tally) add(r row, where []Condition) bool {
-	people := len(r.people())
 	meets, sure := judge(r, where)
 	switch {
-	case people == 0:
+	case r.isEmpty():
 		return false
 	case meets:
-		t.Found, t.People = t.Found+1, t.People+people
+		t.Found, t.People = t.Found+1, t.People+len(r.people())
 	case !sure:
 		t.Unknown++
 	}
@@ -86,12 +105,11 @@ func (t *Tally) add(r row, where []Condition) bool {
 // Count counts in one of today's hamlets, or with "" in the commune. If whole is false, there may be more: a list is
 // missing, or a poverty list names a household that the copy lacks.
 func Count(roll *households.Roll, collection, hamlet string, where []Condition) (t Tally, whole bool) {
-	isHere := func(code string) bool { return hamlet == "" || code == hamlet }
 	count := func(id households.ID, in string) {
-		if !isHere(in) {
+		if hamlet != "" && in != hamlet {
 			return
 		}
-		if r, ok := rowOf(roll, collection, id); ok && len(r.people()) > 0 {
+		if r, ok := rowOf(roll, collection, id); ok && !r.isEmpty() {
 			t.All++
 			t.add(r, where)
 		}
@@ -105,7 +123,6 @@ func Count(roll *households.Roll, collection, hamlet string, where []Condition) 
 			count(id, p.Hamlet)
 		}
 	}
-	lacksPoor := slices.ContainsFunc(where, func(c Condition) bool { return c.Field == Poverty }) &&
-		slices.ContainsFunc(roll.Unplaced, func(code string) bool { return code == "" || isHere(code) })
-	return t, t.All > 0 && t.Unknown == 0 && !lacksPoor && !slices.ContainsFunc(roll.Unlisted, isHere)
+	t.addGaps(roll, hamlet, where)
+	return t, t.All > 0 && t.Unknown+t.Unlisted+t.Unplaced == 0
 }

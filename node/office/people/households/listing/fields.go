@@ -96,20 +96,29 @@ func Columns(c *schema.Collection, filters []engine.Filter) (names []string) {
 type row struct {
 	home   *households.Home
 	person *households.Person
+	// unsized says that nobody of the household is recorded, and that no list of residents covers its hamlet.
+	unsized bool
 }
 
 // rowOf returns a record's row. ok is false if the record was merged into another, or its person doesn't live here.
 func rowOf(roll *households.Roll, collection string, id households.ID) (r row, ok bool) {
 	if collection == households.Households {
 		home := roll.Homes[id]
-		return row{home: home}, home != nil && home.ID == id
+		if home == nil {
+			return r, false
+		}
+		unsized := len(home.Members) == 0 && home.Headed == nil && slices.Contains(roll.Unlisted, home.Hamlet)
+		return row{home: home, unsized: unsized}, home.ID == id
 	}
 	p := roll.People[id]
 	if p == nil {
 		return r, false
 	}
-	return row{roll.Homes[p.Household], p}, p.ID == id && p.LivesHere()
+	return row{home: roll.Homes[p.Household], person: p}, p.ID == id && p.LivesHere()
 }
+
+// isEmpty reports whether a row is a household in which nobody lives.
+func (r row) isEmpty() bool { return len(r.people()) == 0 && !r.unsized }
 
 // people returns those whom a row counts.
 func (r row) people() []*households.Person {
@@ -138,7 +147,7 @@ func (r row) value(field string) any {
 		p = r.home.Headed
 	}
 	switch {
-	case field == Size && r.home != nil:
+	case field == Size && r.home != nil && !r.unsized:
 		return int64(len(r.home.Members))
 	case field == Poverty && r.home != nil && r.home.Class != "":
 		return string(r.home.Class)
@@ -147,7 +156,7 @@ func (r row) value(field string) any {
 	case p == nil:
 	case field == Age && p.Age >= 0 && p.LivesHere():
 		return int64(p.Age)
-	case (field == Sex || field == ownSex) && p.Sex != "":
+	case (field == Sex || field == ownSex) && p.Sex != "" && p.LivesHere():
 		return p.Sex
 	case field == Born:
 		if year, err := strconv.ParseInt(p.Born.Year(), 10, 64); err == nil {
@@ -158,7 +167,7 @@ func (r row) value(field string) any {
 }
 
 func (r row) paid() any {
-	kinds, known := []string{}, true
+	kinds, known := []string{}, !r.unsized
 	for _, p := range r.people() {
 		known = known && p.Paid != nil
 		for _, kind := range p.Paid {

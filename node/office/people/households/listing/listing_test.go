@@ -1,6 +1,7 @@
 package listing
 
 import (
+	"encoding/json"
 	"fmt"
 	"runtime"
 	"slices"
@@ -53,12 +54,12 @@ func (o *office) save(changes ...engine.Change) []households.ID {
 
 func (o *office) add(r households.Record) households.ID { return o.save(households.Create("", r))[0] }
 
-func (o *office) imported(kind households.CopyKind, hamlets string, groups ...string) {
+func (o *office) imported(kind households.CopyKind, hamlets string, groups ...string) households.ID {
 	list := households.Create("", households.Copy{Kind: kind, Source: "Xã", Date: "2026-01-05", ImportedMS: 1})
 	if list.Values[households.FieldCoveredHamlets] = hamlets; groups != nil {
 		list.Values[households.FieldCoveredGroups] = groups
 	}
-	o.save(list)
+	return o.save(list)[0]
 }
 
 // family adds a household whose first member is its head.
@@ -130,7 +131,7 @@ func TestAHamletThatNoListCoversIsUnknown(t *testing.T) {
 	o.wantNames(query(homes, is(Poverty, "poor")), "An Cam")
 	o.wantNames(query(homes, is(Poverty, "not_poor")), "Ba")
 	o.wantNames(query(homes, engine.Filter{Field: Poverty, Op: engine.Missing}), "Du")
-	want := Tally{Found: 2, People: 2, Unknown: 1, All: 4, Round: 2025}
+	want := Tally{Found: 2, People: 2, Unknown: 1, All: 4, Round: 2025, Unlisted: 1}
 	if got := testkit.Must(o.Tally(query(homes, is(Poverty, "poor")))); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
@@ -291,4 +292,66 @@ func BenchmarkList(b *testing.B) {
 			list(needy)
 		}
 	})
+}
+
+func (o *office) wantTally(q engine.Query, want string) {
+	o.Helper()
+	if got := string(testkit.Must(json.Marshal(testkit.Must(o.Tally(q))))); !strings.HasSuffix(got, want+"}") {
+		o.Errorf("%v: got %s, want it to end with %s", q.Filters, got, want)
+	}
+}
+
+func TestAListSaysWhatNoListCovers(t *testing.T) {
+	o := newOffice(t, "Hạ", "Xa")
+	o.imported(households.ResidentList, "Hạ")
+	o.imported(households.PovertyList, "Hạ", "2025/poor")
+	o.family("Hạ", resident{Name: "An"})
+	far := o.add(households.Household{Head: "Ba", Hamlet: "Xa"})
+	o.add(households.Household{Head: "Cam", Hamlet: "Xa"})
+	o.add(households.Review{Household: far, Year: 2025, Class: households.Poor})
+	o.add(households.Review{Name: "Ai Đó", Hamlet: "Hạ", Year: 2025, Class: households.Poor})
+	if values := Values(testkit.Must(o.Roll()), homes, far); values[Size] != nil || values[Paid] != nil {
+		t.Errorf("a household whose people no list gives has %v", values)
+	}
+	isPoor := is(Poverty, "poor")
+	o.wantNames(query(homes, isPoor), "Ba")
+	o.wantTally(query(homes, isPoor, is(households.FieldHamlet, "Xa")), `"unknown":1,"all":3,"round":2025,"unlisted":1`)
+	o.wantTally(query(homes, isPoor, is(households.FieldHamlet, "Hạ")), `"round":2025,"unplaced":1`)
+	o.wantTally(query(persons, isPoor), `"round":2025,"unlisted":1,"unplaced":1`)
+	o.wantTally(query(homes, is(households.FieldHamlet, "Hạ")), `"round":2025`)
+}
+
+func TestLastRoundsUnplacedRowCountsUntilANewerListCoversIt(t *testing.T) {
+	for _, hamlet := range []string{"Xa", ""} {
+		o := newOffice(t, "Hạ", "Xa")
+		o.imported(households.ResidentList, "Hạ\nXa")
+		o.imported(households.PovertyList, "Hạ", "2025/poor")
+		o.imported(households.PovertyList, "Xa", "2024/poor")
+		an, _ := o.family("Hạ", resident{Name: "An"})
+		o.family("Xa", resident{Name: "Ba"})
+		o.add(households.Review{Household: an, Year: 2025, Class: households.Poor})
+		o.add(households.Review{Name: "Ai Đó", Hamlet: hamlet, Year: 2024, Class: households.Poor})
+		o.wantCount(homes, "Xa", poor, 0, false)
+		o.imported(households.PovertyList, "Xa", "2025/poor")
+		o.wantCount(homes, "", poor, 1, true)
+	}
+}
+
+func TestOnlyAWholeListWithoutHamletsIsKnownByItsRows(t *testing.T) {
+	for hamlets, whole := range map[string]bool{"": false, "Xa": false, households.NoHamlet: true} {
+		o := newOffice(t, "Hạ", "Xa")
+		o.imported(households.ResidentList, "Hạ\nXa")
+		an, _ := o.family("Hạ", resident{Name: "An"})
+		o.family("Hạ", resident{Name: "Ba"})
+		list := o.imported(households.PovertyList, hamlets, "2025/poor")
+		o.add(households.Review{Household: an, Year: 2025, Class: households.Poor, Copy: list})
+		o.wantCount(homes, "Hạ", poor, 1, whole)
+	}
+}
+
+func TestADeadHeadGivesAHouseholdNoSex(t *testing.T) {
+	o := newOffice(t)
+	o.family("Hạ", resident{Name: "An", Sex: households.Male, Status: households.Died}, resident{Name: "Ba"})
+	o.family("Hạ", resident{Name: "Cam", Sex: households.Male})
+	o.wantNames(query(homes, is(Sex, households.Male)), "Cam")
 }

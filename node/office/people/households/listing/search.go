@@ -107,6 +107,7 @@ func (s Searcher) find(q engine.Query) (ids []households.ID, t Tally, err error)
 	}
 	all, _ := Count(roll, q.Collection, "", nil)
 	t.All, t.Round = all.All, all.Round
+	t.addGaps(roll, s.hamletOf(stored), where)
 	ids = slices.DeleteFunc(ids, func(id households.ID) bool {
 		r, ok := rowOf(roll, q.Collection, id)
 		return !(ok && t.add(r, where)) && len(where) > 0
@@ -115,6 +116,16 @@ func (s Searcher) find(q engine.Query) (ids []households.ID, t Tally, err error)
 		sortBy(ids, roll, q)
 	}
 	return ids, t, nil
+}
+
+// hamletOf returns today's hamlet to which a query is narrowed, or "".
+func (s Searcher) hamletOf(q engine.Query) string {
+	for _, f := range q.Filters {
+		if code, isText := f.Value.(string); isText && f.Field == households.FieldHamlet && f.Op == engine.Equal {
+			return s.Pack().Successors.Hamlets.Successor(code)
+		}
+	}
+	return ""
 }
 
 // split returns the part of a query that the index answers, and the conditions on derived fields.
