@@ -58,6 +58,7 @@ type counted struct {
 	plan         *sources.Plan
 	found        map[form.Ref]sources.Found
 	recordsBegin string // see Desk.recordsBegin
+	seesPeople   bool
 }
 
 func (w *filling) version() string {
@@ -65,7 +66,8 @@ func (w *filling) version() string {
 }
 
 // fill gives each cell the first available of: the typed value, the count from the registers, the value sent before,
-// the last period's number, and the template's text.
+// the last period's number, and the template's text. A count of people is today's, so it comes after the value sent
+// before, and last period's never stands in for it.
 func (d *Desk) fill(ctx context.Context, r *report) (w *filling, err error) {
 	w = &filling{report: r, office: d.Office, values: form.Values{}, cells: map[form.Ref]*ReportInput{}}
 	earlier, err := d.earlier(ctx, r)
@@ -136,15 +138,18 @@ func (w *filling) cell(in *form.Input, sent, last string) *ReportInput {
 	} else if c.Counted != "" {
 		c.Counts = new(ReportText(w.plan.Describe(w.plan.Of(in.Ref))))
 	}
+	ofPeople := w.plan.Of(in.Ref).CountsPeople()
 	switch typed, is := w.typed[in.Ref]; {
 	case is && (typed != c.Counted || typed == "" || w.countsHouseholds()):
 		c.Value, c.Origin = typed, fromOfficer
+	case !is && w.keepsSent(in.Ref) && sent != c.Counted:
+		c.Value, c.Origin = sent, fromOfficer
 	case c.Counted != "" && !w.countsHouseholds():
 		c.Value, c.Origin = c.Counted, fromRegister
 	case asOf(in):
 	case len(w.own().answers) > 0 && !w.disaster:
 		c.Value, c.Origin = sent, fromOfficer
-	case last != "":
+	case last != "" && (!ofPeople || w.disaster): // A disaster's last is its own number.
 		c.Value, c.Origin = last, fromLast
 	case w.isEvent() && in.Cell() == kindCell:
 		c.Value, c.Origin = w.kindName(), fromOfficer
@@ -156,7 +161,29 @@ func (w *filling) cell(in *form.Input, sent, last string) *ReportInput {
 	if c.Value, c.Fault = value, (*ReportText)(fault); value == "" {
 		c.Origin = fromNowhere
 	}
+	if ofPeople && c.Value == "" && c.Counted == "" {
+		c.Counts = w.whyUncounted(in.Ref)
+	}
 	return c
+}
+
+// keepsSent reports whether a cell has a count of people that was sent, which today's replaces only if an officer asks.
+// Each of a disaster's answers is about its own day.
+func (w *filling) keepsSent(cell form.Ref) bool {
+	return !w.disaster && w.plan.Of(cell).CountsPeople() && w.sent.values[cell] != ""
+}
+
+// whyUncounted says what a cell of people counts and why it has no number, or is nil if there is no reason to give.
+func (w *filling) whyUncounted(cell form.Ref) *ReportText {
+	why := w.found[cell].Lacks
+	if !w.seesPeople {
+		why = node.Textf("bạn không có quyền xem hộ dân", "you lack the right to see households")
+	}
+	if why.VI == "" {
+		return nil
+	}
+	what := w.plan.Describe(w.plan.Of(cell))
+	return &ReportText{VI: what.VI + ". Ô để trống vì " + why.VI + ".", EN: what.EN + ". It is empty, as " + why.EN + "."}
 }
 
 // earlier returns the office's filled-in workbook for the same report in the previous period, or nil if there is none.
@@ -219,7 +246,8 @@ func (d *Desk) count(ctx context.Context, r *report, f *form.Form, known form.Va
 		}
 		c.plan.CountUnused, c.plan.Unrecorded = r.isPeriodic(), begin > r.to
 		d.useFigures(ctx, c.plan, nil)
-		if seesPeople && c.plan.CountsPeople() {
+		if c.seesPeople = seesPeople; seesPeople && c.plan.CountsPeople() {
+			defer func() { c.plan.Roll = nil }() // The plan is kept for longer than the roll may be.
 			if c.plan.Roll, err = d.Roll(); err != nil {
 				return c, err
 			}
@@ -330,7 +358,7 @@ func (d *Desk) Rows(ctx context.Context, id string, cell form.Ref) (rows []Row, 
 			return nil
 		}
 		found, ok := w.found[cell]
-		if !ok {
+		if !ok && !w.plan.Of(cell).CountsPeople() {
 			return node.Errorf(node.NotFound, "Ô này không lấy từ sổ.", "this cell doesn't come from a register")
 		}
 		rows = rowsOf(found)

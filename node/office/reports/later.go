@@ -53,7 +53,7 @@ func (d *Desk) counts(ctx context.Context, w *filling, answer form.Values) (form
 		if in.Table.Grows() {
 			found = inRows.found[in.Ref]
 		}
-		if found.Value != "" && isNumeric(in) {
+		if found.Value != "" && w.isRecounted(in) {
 			counts[in.Ref] = found.Value
 		}
 		if in.Table.Grows() && in.Table.Shape == form.List && w.plan.Of(in.Ref) != nil {
@@ -84,6 +84,11 @@ func (d *Desk) counts(ctx context.Context, w *filling, answer form.Values) (form
 
 func isNumeric(in *form.Input) bool { return in.Kind == form.Number || in.Kind == form.Rate }
 
+// isRecounted reports whether a cell is a number that can be counted again. People are counted only as they are today.
+func (w *filling) isRecounted(in *form.Input) bool {
+	return isNumeric(in) && !w.plan.Of(in.Ref).CountsPeople()
+}
+
 // lengthAndDigest returns a list's length, a space, and a short digest of its records' IDs, which are given by row.
 func lengthAndDigest(rows map[int]string) string {
 	digest := sha256.Sum256(fmt.Append(nil, slices.Sorted(maps.Values(rows))))
@@ -98,7 +103,7 @@ const uncounted = "-"
 func (w *filling) presumedCounts(office string, answer form.Values) form.Values {
 	presumed := form.Values{}
 	for _, in := range w.form.InputsOf(office, answer) {
-		if answer[in.Ref] != "" && isNumeric(in) && w.plan.Of(in.Ref) != nil {
+		if answer[in.Ref] != "" && w.isRecounted(in) && w.plan.Of(in.Ref) != nil {
 			presumed[in.Ref] = answer[in.Ref]
 		}
 	}

@@ -45,6 +45,8 @@ func (d *Desk) Type(ctx context.Context, id string, typed form.Values, reset ...
 		for _, r := range reset {
 			if _, counted := w.found[r]; counted && w.countsHouseholds() {
 				w.takeCount(w.inputs[slices.IndexFunc(w.inputs, func(in *form.Input) bool { return in.Ref == r })])
+			} else if today := w.found[r].Value; today != "" && w.keepsSent(r) {
+				w.take(form.Values{r: today})
 			} else if _, ok := w.typed[r]; ok {
 				delete(w.typed, r)
 				w.typedOver[r] = w.sent.values[r]

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/office/reports/form"
 	"github.com/vungxa/vungxa/node/packs/procedures"
 	"github.com/vungxa/vungxa/node/records/facts"
@@ -36,6 +37,8 @@ type Found struct {
 
 	// Books are further collections that the cell counts, such as those of certification. Most cells have none.
 	Books []BookEntries
+	// Lacks says why a count of households or people has no value.
+	Lacks node.Text
 }
 
 // BookEntries are the records of one book that a cell counts.

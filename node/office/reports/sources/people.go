@@ -45,7 +45,24 @@ func rangeLabel(code string) (_ node.Text, ok bool) {
 	return node.Textf("từ %d đến %d", "%d to %d", least, most), ok
 }
 
-// countPeople fills a cell from the roll, if that knows the whole number.
+// CountsPeople reports whether a source, which may be nil, counts those who live here today, whatever the period.
+func (s *Source) CountsPeople() bool {
+	return s != nil && s.register != nil && s.register.collection.Confidential
+}
+
+// whyNotWhole says what keeps a count from being whole.
+func whyNotWhole(n listing.Tally) node.Text {
+	switch {
+	case n.Unlisted > 0 || n.All == 0:
+		return node.Textf("còn thiếu danh sách nhân khẩu", "a list of residents is missing")
+	case n.Unknown > 0:
+		return node.Textf("có ít nhất %d, còn %d chưa rõ", "there are at least %d, and %d unknown", n.Found, n.Unknown)
+	}
+	return node.Textf("có ít nhất %d, còn %d dòng của danh sách hộ nghèo chưa rõ là hộ nào",
+		"there are at least %d, and %d of the poverty list's rows without a household", n.Found, n.Unplaced)
+}
+
+// countPeople fills a cell from the roll if that knows the whole number, and else says what it lacks.
 func (c *counter) countPeople(t *tally) {
 	hamlet := ""
 	for _, item := range c.pack.CodeLists[schema.HamletList].Items {
@@ -65,6 +82,9 @@ func (c *counter) countPeople(t *tally) {
 			where = append(where, listing.Condition{Field: cond.field, Codes: cond.codes, Not: cond.not})
 		}
 		n, whole := listing.Count(c.Roll, t.register.ID, hamlet, where)
+		if !whole {
+			c.found[t.ref] = Found{Lacks: whyNotWhole(n)}
+		}
 		return int64(n.Found), whole
 	}
 	total, known := count(t.Source)

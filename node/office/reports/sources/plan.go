@@ -92,7 +92,7 @@ func (p *Plan) Of(r form.Ref) *Source {
 // CountsPeople reports whether any cell needs [Plan.Roll].
 func (p *Plan) CountsPeople() bool {
 	for _, s := range p.sources {
-		if s.register != nil && s.register.collection.Confidential {
+		if s.CountsPeople() {
 			return true
 		}
 	}

@@ -1,0 +1,97 @@
+package reports_test
+
+import (
+	"context"
+	"runtime"
+	"strings"
+	"testing"
+	"weak"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/office/people/households"
+	"github.com/vungxa/vungxa/node/office/people/households/listing"
+	"github.com/vungxa/vungxa/node/office/reports"
+	"github.com/vungxa/vungxa/node/office/reports/form"
+	"github.com/vungxa/vungxa/node/office/reports/sources"
+	"github.com/vungxa/vungxa/node/office/reports/stock"
+)
+
+// askForTheOld asks for a report whose B3 counts the people from 80.
+func (w *apart) askForTheOld(from, to string) {
+	old := []sources.TieCondition{{Field: listing.Age, Codes: []string{"80-"}}}
+	w.id = must(w.hub.Request(w.Context(), "Lan", reports.Order{
+		Template: must(stock.Bytes("THỬ\n!Chỉ tiêu|Số lượng\n|Một|\n|Hai|")), Title: "Thử", From: from, To: to,
+		Due: w.nodes.Now().AddDate(0, 0, 3), Communes: []crdt.Scope{"c/" + communeCode},
+		Ties: []sources.Tie{
+			{Line: "table:A3", Confirmed: true, Register: households.Residents, Where: old},
+			{Line: "row:A3", Confirmed: true}, {Line: "column:B3", Confirmed: true},
+		},
+	}))
+	w.meet()
+}
+
+// live gives a machine residents of some ages. It returns the roll that was last read.
+func (p peer) live(ages ...int) *weak.Pointer[households.Roll] {
+	read := new(weak.Pointer[households.Roll])
+	p.SeesPeople = func(context.Context) bool { return true }
+	p.Roll = func() (*households.Roll, error) {
+		roll := &households.Roll{People: map[households.ID]*households.Person{}}
+		for i, age := range ages {
+			id := households.ID{byte(i + 1)}
+			roll.People[id] = &households.Person{ID: id, Age: age, Status: households.Present}
+		}
+		*read = weak.Make(roll)
+		return roll, nil
+	}
+	p.node.Create("residents", map[string]any{"HoTen": "An"}) // It has the report counted again.
+	return read
+}
+
+func (w *apart) theOld(p peer) *reports.ReportInput {
+	for _, block := range w.page(p).Blocks {
+		for _, row := range block.Rows {
+			for _, c := range row.Cells {
+				if c.Ref == "B3" && c.Input != nil {
+					return c.Input
+				}
+			}
+		}
+	}
+	w.Fatal("B3 is no input")
+	return nil
+}
+
+func TestSentCountOfPeopleStaysUntilSheTakesTodays(t *testing.T) {
+	w := newApart(t)
+	w.askForTheOld("2026-10-01", "2026-10-31")
+	w.a.live(79, 80)
+	w.play("a, meet")
+	roll := w.a.live(80, 80)
+	w.wantLater("after a birthday", w.a)
+	w.wantLater("without the right", w.b)
+	if runtime.GC(); roll.Value() != nil {
+		t.Error("the desk keeps the roll")
+	}
+	w.play("a B4=7")
+	w.shows(w.page(w.a), "B3=1 register")
+	check(w.a.Type(t.Context(), w.id, nil, must(form.ParseRef("B3"))))
+	w.play("a")
+	w.shows(w.page(w.a), "B3=2 register")
+}
+
+func TestUnknownCountOfPeopleSaysWhyAndCarriesNothing(t *testing.T) {
+	w := newApart(t)
+	w.askForTheOld("2026-09-01", "2026-09-30")
+	w.a.live(80, 81)
+	w.play("a, meet")
+	w.askForTheOld("2026-10-01", "2026-10-31")
+	w.a.live(80, -1)
+	for p, why := range map[peer]string{w.a: "at least 1, and 1 unknown", w.b: "the right"} {
+		if c := w.theOld(p); c.Value != "" || c.Last != "2" || c.Counts == nil || !strings.Contains(c.Counts.EN, why) {
+			t.Errorf("got %+v, want an empty cell that says %q", c, why)
+		}
+		if _, err := p.Rows(t.Context(), w.id, must(form.ParseRef("B3"))); err != nil {
+			t.Error(err)
+		}
+	}
+}
