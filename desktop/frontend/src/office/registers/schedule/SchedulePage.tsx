@@ -122,7 +122,7 @@ function Schedule({ schema, meetings }: { schema: Schema; meetings: Collection }
 }
 
 /** A day without an item has one row without one. */
-type Row = { day: string; heading: string; item?: Item }
+type Row = { day: string; heading: string; item?: Item; follows?: boolean }
 
 const weekdays = [0, 1, 2, 3, 4, 5, 6] as const
 
@@ -132,7 +132,7 @@ function Days({ week, add }: { week: Week; add: ((day: string) => void) | undefi
     const day = week.days[i] ?? ''
     const heading = `${t(`week.days.${i}`)} ${Number(day.slice(8))}`
     const items = week.items.filter((item) => item.day === day)
-    return items.length === 0 ? [{ day, heading }] : items.map((item, n) => ({ day, heading: n ? '' : heading, item }))
+    return items.length === 0 ? [{ day, heading }] : items.map((item, n) => ({ day, heading, item, follows: n > 0 }))
   })
   const marks = ({ item }: Row) => (
     <>
@@ -141,7 +141,12 @@ function Days({ week, add }: { week: Week; add: ((day: string) => void) | undefi
     </>
   )
   const columns: Column<Row>[] = [
-    { id: 'day', header: t('week.day'), width: 'fit', cell: ({ heading }) => <b>{heading}</b> },
+    {
+      id: 'day',
+      header: t('week.day'),
+      width: 'fit',
+      cell: ({ heading, follows }) => <b className={follows ? css.sameDay : undefined}>{heading}</b>,
+    },
     { id: 'hour', header: t('week.hour'), value: ({ item }) => item?.hour },
     {
       id: 'subject',
@@ -160,10 +165,15 @@ function Days({ week, add }: { week: Week; add: ((day: string) => void) | undefi
       id: 'add',
       header: '',
       kind: 'actions',
-      cell: ({ day, heading }) =>
+      cell: ({ day, heading, follows }) =>
         add &&
-        heading !== '' && (
-          <Button variant="subtle" size="compact-sm" aria-label={`${t('week.add')}: ${heading}`} onClick={() => add(day)}>
+        follows !== true && (
+          <Button
+            variant="subtle"
+            size="compact-sm"
+            aria-label={`${t('week.add')}: ${heading}`}
+            onClick={() => add(day)}
+          >
             <Icon name="plus" />
           </Button>
         ),
