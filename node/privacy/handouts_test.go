@@ -53,3 +53,29 @@ func TestAnErasureTakesHerNameFromAHandoutAndKeepsItsTotals(t *testing.T) {
 		equal(t, "the sheet of "+hamlet, o.record(sheets[hamlet]).Values["TepDinhKem"] != nil, stays)
 	}
 }
+
+func TestTheErasureOfARecipientWithoutARecordReachesHerWholeRow(t *testing.T) {
+	o := newOffice(t)
+	_, neighbour := o.copied(households.Households, households.Household{Head: "Vi Văn Bên", Hamlet: "Hạ"})
+	env := part.Env{Unfiltered: o.box.Engine, Pack: o.cfg.Pack, Scope: o.cfg.OfficeScope, Now: o.Now, Rand: rand.Reader}
+	s := &handouts.Service{Env: env, Roll: benefits.New(benefits.Config{Env: env}).Roll}
+	in := handouts.NewHandout{Key: "key", Title: "Quà Tết", From: households.Households, Money: "600000"}
+	id := testkit.Must(s.Make(t.Context(), "Hoa", in, []string{neighbour.String()})).ID
+	typed := households.IDOf(o.cfg.OfficeScope, handouts.Entries, "typed").String()
+	for _, action := range []handouts.HandoutAction{
+		{Action: "add", Rows: map[string]int64{typed: 0}, Receiver: name},
+		{Action: "pay", Rows: map[string]int64{typed: 1}, Reason: "đang ốm nặng"},
+		{Action: "pay", Rows: map[string]int64{neighbour.String(): 1}, Reason: "nhận muộn"},
+	} {
+		testkit.Must(s.Act(t.Context(), "Hoa", id, action))
+	}
+	var offered []string
+	for _, c := range testkit.Must(o.Holdings(t.Context(), o.dossier(name), seesAll)) {
+		offered = append(offered, c.Ref)
+	}
+	check(t, o.erase("theo đơn", offered...))
+	after := asJSON(testkit.Must(s.View(id)))
+	for text, stays := range map[string]bool{name: false, "đang ốm nặng": false, "nhận muộn": true} {
+		equal(t, text, strings.Contains(after, text), stays)
+	}
+}

@@ -72,7 +72,7 @@ func entryOf(held engine.Held) (*entry, error) {
 
 func entryIn(id crdt.RecordID, v map[string]any) *entry {
 	e := &entry{
-		id: id.String(), row: text(v, "Dong"), kind: text(v, "Viec"), step: fields.Number("Buoc").Get(v),
+		id: id.String(), row: text(v, FieldRow), kind: text(v, "Viec"), step: fields.Number("Buoc").Get(v),
 		share: share{
 			text(v, FieldHousehold), text(v, FieldResident), text(v, FieldDamage), text(v, FieldHamlet),
 			fields.Number("SoKhau").Get(v), amountIn(v), text(v, FieldProxy), text(v, "TenNguoiNhan"),
@@ -86,9 +86,12 @@ func entryIn(id crdt.RecordID, v map[string]any) *entry {
 	return e
 }
 
+// NamesItsRecipient reports whether an entry has the name of someone without a record, whose row it begins.
+func NamesItsRecipient(values map[string]any) bool { return entryIn(crdt.RecordID{}, values).name != "" }
+
 func (e *entry) values(handout string) map[string]any {
 	all := map[string]any{
-		FieldHandout: handout, "Dong": e.row, "Viec": e.kind, "Buoc": e.step, FieldHousehold: e.household,
+		FieldHandout: handout, FieldRow: e.row, "Viec": e.kind, "Buoc": e.step, FieldHousehold: e.household,
 		FieldResident: e.resident, FieldDamage: e.damage, FieldHamlet: e.hamlet, "SoKhau": e.people, "Tien": e.money,
 		"Luong": e.goods, FieldProxy: e.proxy, "TenNguoiNhan": cmp.Or(e.name, e.proxyName),
 		"Ve": strings.Join(e.about, " "), "DuocTinh": strings.Join(e.counted, " "), "DaBiet": e.known,

@@ -39,6 +39,7 @@ const (
 	Sheets     = "handout_sheets"
 
 	FieldHandout   = "Dot"
+	FieldRow       = "Dong"
 	FieldHamlet    = "Thon"
 	FieldHousehold = "Ho"
 	FieldResident  = "NhanKhau"

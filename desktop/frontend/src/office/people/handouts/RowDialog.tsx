@@ -113,6 +113,7 @@ export function RowDialog({ handout, row, writes, close }: Props) {
       {isOpen && (
         <Autocomplete
           name="receiver"
+          openOnFocus={warnings.length > 0}
           label={t('handouts.field.receiver')}
           data={[...new Set(living)]}
           value={form.receiver}
