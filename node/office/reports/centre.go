@@ -159,7 +159,11 @@ func (d *Desk) provinceEmergency(ctx context.Context, r *report, p *part, done a
 		return e, err
 	}
 	toll, err := d.provinceToll(ctx, r, p)
-	e.ID, e.Summary, e.SentMS = downlink.Digest(fmt.Append(nil, e.Answers)), toll.Summary(), p.lastNewsMS()
+	if err != nil {
+		return e, err
+	}
+	asked, err := d.askedOf(ctx, r, p)
+	e.ID, e.Summary, e.SentMS = downlink.Digest(fmt.Append(nil, e.Answers)), toll.summaryOf(asked...), p.lastNewsMS()
 	return e, err
 }
 

@@ -105,13 +105,13 @@ func (d *Desk) addDisasterState(ctx context.Context, page *ReportPage) error {
 	if d.SaveIn == nil {
 		return nil
 	}
-	asked, err := d.askedIn(ctx, r)
-	if err != nil {
-		return err
-	}
 	rows := [][]string{{"Tổng cộng", state.Summary.VI}}
 	for _, p := range r.senders() {
 		toll, err := d.partToll(ctx, r, p)
+		if err != nil {
+			return err
+		}
+		asked, err := d.askedOf(ctx, r, p)
 		if err != nil {
 			return err
 		}

@@ -24,6 +24,9 @@ type notice struct {
 	Report string `json:"report"` // the centre's; empty once the disaster was merged into another that is told
 	Kind   string `json:"kind"`
 	Toll   Toll   `json:"toll"`
+	// DeadUnasked and MissingUnasked are set if the form doesn't ask about them, so that the toll's 0 claims nothing.
+	DeadUnasked    bool `json:"dead_unasked,omitempty"`
+	MissingUnasked bool `json:"missing_unasked,omitempty"`
 	// Shares has the keys of the disasters for which a commune may have reported the same people.
 	Shares []string `json:"shares,omitempty"`
 	// Includes has the IDs of the centre's requests that the toll answers.
@@ -46,6 +49,17 @@ type notice struct {
 
 // alarmID is what the centre acknowledges.
 func (n notice) alarmID(province crdt.Scope) string { return fmt.Sprintf("%s.%d", province, n.Alarm) }
+
+// asked returns what the province's form asks about.
+func (n notice) asked() (all []topic) {
+	if !n.DeadUnasked {
+		all = append(all, topicDead)
+	}
+	if !n.MissingUnasked {
+		all = append(all, topicMissing)
+	}
+	return all
+}
 
 func (n notice) mayRepeat(others []notice) bool {
 	return slices.ContainsFunc(others, func(o notice) bool {
@@ -136,7 +150,7 @@ func (t *Totals) Notice(id string) (CentreNotice, error) {
 	out := CentreNotice{Title: r.title, Joined: true, On: decided.of(r).on, By: decided.of(r).by}
 	if n := sent[r.id]; n.Report != "" {
 		_, out.Acknowledged = done[n.alarmID(scope)]
-		out.Sent = new(n.Toll.Summary())
+		out.Sent = new(n.Toll.summaryOf(n.asked()...))
 	}
 	return out, cmp.Or(errSent, errDecided, errDone)
 }
@@ -308,6 +322,11 @@ func (t *Totals) noticeOf(ctx context.Context, r *report, told, asked []*report)
 			}
 		}
 	}
+	topics, err := t.Desk.askedIn(ctx, r)
+	if err != nil {
+		return n, err
+	}
+	n.DeadUnasked, n.MissingUnasked = !slices.Contains(topics, topicDead), !slices.Contains(topics, topicMissing)
 	n.Toll, err = t.Desk.toll(ctx, r)
 	return n, err
 }

@@ -4,7 +4,10 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/office/reports/stock"
 	"github.com/vungxa/vungxa/node/testkit"
 )
 
@@ -165,4 +168,32 @@ func TestAStoppedNoticeStaysExactUntilItLosesAReport(t *testing.T) {
 	l.province.file(hail, "move", "00001", flood)
 	l.sendUp()
 	testkit.Equal(t, "after a move", []any{l.centre.dead(hail), l.centre.dead(flood)}, "[{7 0 7} {12 12 12}]")
+}
+
+func TestANoticeFromAFormOnLivestockClaimsNoDead(t *testing.T) {
+	const head = "THIỆT HẠI\n!TT|Chỉ tiêu|Đơn vị tính|Số lượng\n|1|Trâu bò chết|con|\n"
+	for sketch, want := range map[string]string{
+		head + "|2|Gia cầm chết|con|":    "the form doesn't ask about the dead or missing",
+		head + "|2|Số người chết|người|": "0 dead",
+	} {
+		t.Run(want, func(t *testing.T) {
+			l := newLand(t, 1)
+			a, day := l.communes[0][0], l.ago(1).Format(time.DateOnly)
+			order := Order{
+				Template: testkit.Must(stock.Bytes(sketch)), Title: "Vật nuôi", From: day, To: day, Disaster: true,
+				Due: l.Now().AddDate(0, 0, 2), Communes: []crdt.Scope{a.scope},
+			}
+			testkit.Must(l.province.Request(t.Context(), "Lan", order))
+			l.settle()
+			a.send(order.ID(), "D3=40;0")
+			l.settle()
+			l.tell(order.ID(), true)
+			if got := testkit.Must(l.totals.Notice(order.ID())).Sent.EN; got != want {
+				t.Errorf("the province has sent %q", got)
+			}
+			if got := l.centre.alerts(); got != want+" | = "+want {
+				t.Errorf("the centre reads %q", got)
+			}
+		})
+	}
 }

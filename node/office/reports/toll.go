@@ -88,21 +88,40 @@ func (t Toll) summaryOf(asked ...topic) ReportText {
 	return ReportText{VI: strings.Join(vi, ", "), EN: strings.Join(en, ", ")}
 }
 
-// askedIn returns what the forms of some reports ask about. One that can't be read may ask about anything.
+// askedIn returns what the forms of some reports ask about.
 func (d *Desk) askedIn(ctx context.Context, all ...*report) (asked []topic, err error) {
 	for _, r := range all {
-		if r.countsHouseholds() || len(r.parts) == 0 {
-			return []topic{topicDead, topicMissing}, nil
-		}
-		f, err := d.form(ctx, r)
-		if isUnreadable(err) {
-			return []topic{topicDead, topicMissing}, nil
-		} else if err != nil {
+		own, err := d.askedOf(ctx, r, slices.Collect(maps.Values(r.parts))...)
+		if err != nil {
 			return nil, err
 		}
-		asked = append(asked, topicsOf(f)...)
+		asked = append(asked, own...)
 	}
 	return asked, nil
+}
+
+// askedOf returns what some of a report's senders were asked about. A notice may come from a province's own form. A
+// form that can't be read may ask about anything.
+func (d *Desk) askedOf(ctx context.Context, r *report, senders ...*part) (asked []topic, err error) {
+	var told bool
+	for _, p := range senders {
+		for _, n := range p.notices() {
+			told, asked = true, append(asked, n.asked()...)
+		}
+	}
+	switch {
+	case told && !slices.ContainsFunc(senders, func(p *part) bool { return len(p.untoldTotals()) > 0 }):
+		return asked, nil
+	case r.countsHouseholds() || len(r.parts) == 0:
+		return []topic{topicDead, topicMissing}, nil
+	}
+	f, err := d.form(ctx, r)
+	if isUnreadable(err) {
+		return []topic{topicDead, topicMissing}, nil
+	} else if err != nil {
+		return nil, err
+	}
+	return append(asked, topicsOf(f)...), nil
 }
 
 // countPeople adds up a form's cells. Only the rows of a list are added, since other cells may count the same people
