@@ -255,6 +255,7 @@ export class Sender {
   /** @param {Status[]} statuses @param {number} provinceMs */
   note(statuses, provinceMs) {
     return this.store.run(async (t) => {
+      await t.eraseDraftsOf(statuses.filter(({ held, erased }) => held && erased).map(({ id }) => id))
       for (const { id, state, reason = '', held, wanted, erased, missed, foreign = false } of statuses) {
         const form = await t.form(id)
         if (!form) continue
@@ -297,9 +298,10 @@ export class Sender {
       await t.set({ clocks: { province: provinceMs, phone: this.now() } })
       const all = await t.forms()
       const corrected = new Set(all.map(({ heldAt, corrects }) => heldAt && corrects))
+      const erased = new Set(all.filter((form) => form.erased).map(({ id }) => id))
       for (const form of all) {
         if (form.seen && !form.seenAt) t.put(Object.assign(form, { seenAt: provinceMs }))
-        const isNeedless = form.heldAt && !form.stranded && corrected.has(form.id)
+        const isNeedless = form.heldAt && !form.stranded && (corrected.has(form.id) || erased.has(form.corrects || ''))
         if (!(form.name || form.stranded) || !(isNeedless || isOver(form, provinceMs))) continue
         t.put(emptied(form))
         t.setPictures(form.id, [])

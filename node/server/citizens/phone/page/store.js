@@ -132,6 +132,31 @@ class Transaction {
     return true
   }
 
+  /**
+   * Removes the drafts that correct some erased forms, since they have copies of the answers. If he has changed the
+   * casualties in one, then only those numbers stay, so that he can still send them.
+   * @param {string[]} ids
+   */
+  async eraseDraftsOf(ids) {
+    const all = ids.length > 0 ? await this.forms() : []
+    for (const draft of all) {
+      const { id, state, content } = draft
+      const named = content && [content.replaces, content.corrects]
+      if (state !== 'draft' || !content || !named || !ids.some((one) => named.includes(one))) continue
+      const old = all.find((form) => form.id === (content.replaces || content.corrects))
+      const before = old && old.content ? old.content.typed : {}
+      /** @type {Content['typed']} */
+      const typed = {}
+      for (const { name, casualty } of content.definition.fields) {
+        const count = content.typed[name]
+        if (casualty && count) typed[name] = count
+      }
+      this.remove(id)
+      if (Object.keys(typed).some((name) => typed[name] !== before[name]))
+        this.put({ ...draft, name: content.definition.title, content: { ...content, typed, photos: [] } })
+    }
+  }
+
   /** Notes that he has seen the outcome of some forms. @param {string[]} ids */
   async see(ids) {
     for (const form of await this.forms()) if (ids.includes(form.id)) this.put({ ...form, seen: true })

@@ -93,6 +93,32 @@ it('forgets at once the answers of an erased form, and offers no correction', as
   await expect(reopen(id)).rejects.toThrow("can't be opened")
 })
 
+it('removes a draft that corrects an erased form, and keeps only casualties that he has changed', async () => {
+  for (const [typed, left] of [
+    [{ Lua: '2' }, []],
+    [{ MatTich: '0' }, [{ MatTich: '0' }]],
+  ] as const) {
+    const { id, province, knowsAfter, reopen, forms, store } = await delivered()
+    const draft = await reopen(id)
+    Object.assign(draft.content.typed, typed)
+    draft.pictures = [photo(50)]
+    await draft.write()
+    province.settle('entered', true, { erased: true })
+    expect([await knowsAfter(0), await knowsAfter(1)]).toEqual([false, false])
+    expect((await forms()).slice(1).map(({ content }) => content?.typed)).toEqual(left)
+    expect(await store.run((t) => t.pictures(draft.id))).toEqual([])
+  }
+})
+
+it('sends a saved correction of an erased form, and forgets it once the office holds it', async () => {
+  const { id, province, knowsAfter, correct } = await delivered()
+  const next = await correct(id, { MatTich: '2' })
+  province.settle('entered', true, { erased: true })
+  expect([await knowsAfter(0), province.forms.get(next)?.corrects]).toEqual([true, id])
+  province.settle('office', true)
+  expect(await knowsAfter(0)).toBe(false)
+})
+
 it('keeps, and never sends, the photos that an erased form has missed', async () => {
   const { save, send, province, store, forms } = await openPhone()
   const id = await save({ ChuHo: 'An' }, [photo(100)])
