@@ -183,9 +183,10 @@ func (s *Service) OrderAll(
 	return err
 }
 
-// Ordered returns the records of which an order erases something for good.
-func (s *Service) Ordered() (map[crdt.RecordID]bool, error) {
+// Ordered returns the records of which an order erases something for good, unless it has a certain reason.
+func (s *Service) Ordered(exceptFor string) (map[crdt.RecordID]bool, error) {
 	orders, err := s.Orders()
+	orders = slices.DeleteFunc(orders, func(order Order) bool { return order.Reason == exceptFor })
 	ordered := map[crdt.RecordID]bool{}
 	for _, order := range orders {
 		for _, rule := range order.Rules {

@@ -71,17 +71,12 @@ func Read(ctx context.Context, from Records, pack *schema.Pack, scope crdt.Scope
 	if err != nil {
 		return List{}, err
 	}
-	var records []engine.Held
-	for _, id := range derived.InOrder(register.records) {
-		records = append(records, register.records[id].Held)
-	}
 	var list List
-	if list.Version, list.Held, err = versions(records, heads); err != nil {
-		return List{}, err
-	}
+	list.Version, list.Held = versions(register.records, heads)
 	var entries []Entry
 	byNamed := map[[2]string][]Disaster{}
-	for _, record := range records {
+	for _, id := range derived.InOrder(register.records) {
+		record := register.records[id]
 		named := [2]string{day.Get(record.Values), disaster.Get(record.Values)}
 		possible, known := byNamed[named]
 		if !known {
@@ -92,10 +87,10 @@ func Read(ctx context.Context, from Records, pack *schema.Pack, scope crdt.Scope
 			list.Strays++
 		}
 		wanted := slices.IndexFunc(possible, func(d Disaster) bool { return d.Wanted })
-		if wanted < 0 || register.records[record.ID].entry == nil {
+		if wanted < 0 || record.entry == nil {
 			continue
 		}
-		e := *register.records[record.ID].entry
+		e := *record.entry
 		e.Values = maps.Clone(e.Values)
 		if e.unassigned = slices.ContainsFunc(possible, func(d Disaster) bool { return !d.Wanted }); e.unassigned {
 			// Settling the household saves these.
@@ -124,14 +119,15 @@ func (l List) Find(pack *schema.Pack, values map[string]any) *Household {
 	return nil
 }
 
-// Of returns the household that has an entry, or nil.
-func (l List) Of(entry crdt.RecordID) *Household {
+// ByEntry returns each entry's household.
+func (l List) ByEntry() map[crdt.RecordID]*Household {
+	byEntry := make(map[crdt.RecordID]*Household, len(l.Households))
 	for _, h := range l.Households {
-		if slices.ContainsFunc(h.Entries, func(e Entry) bool { return e.ID == entry }) {
-			return h
+		for _, e := range h.Entries {
+			byEntry[e.ID] = h
 		}
 	}
-	return nil
+	return byEntry
 }
 
 // With returns the list with a further household, whose entry was just saved.

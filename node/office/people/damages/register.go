@@ -18,7 +18,8 @@ type Register struct{ records map[crdt.RecordID]stored }
 
 type stored struct {
 	engine.Held
-	entry *Entry // nil if it is deleted, and nobody has edited it meanwhile
+	entry *Entry     // nil if it is deleted, and nobody has edited it meanwhile
+	saves []crdt.Pos // that have written it
 }
 
 // UnmarshalCBOR has the register read again after a start, since it is confidential and none of it is stored.
@@ -49,6 +50,9 @@ func Open(ctx context.Context, from Records, c *schema.Collection, scope crdt.Sc
 		}
 		for _, held := range fresh {
 			record := stored{Held: held}
+			if record.saves, err = engine.ParseVersion(held.Version); err != nil {
+				return next, err
+			}
 			if view, err := from.Get(ctx, Collection, held.ID); err == nil {
 				record.entry = new(entryOf(view))
 			} else if node.CodeOf(err) != node.NotFound {

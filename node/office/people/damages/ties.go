@@ -60,13 +60,7 @@ func (l List) regrouped(
 			entries = append(entries, e)
 		}
 	}
-	byEntry := map[crdt.RecordID]*Household{}
-	for _, h := range combine(pack, entries) {
-		for _, e := range h.Entries {
-			byEntry[e.ID] = h
-		}
-	}
-	return byEntry
+	return List{Households: combine(pack, entries)}.ByEntry()
 }
 
 // tie returns the household that was picked, or else the ID of one of the entries. An erased one is preferred, because

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/records/engine"
 )
 
 // Version is a version vector: the number of the last save in each log, by a short digest of the log's name. It says
@@ -19,14 +18,10 @@ type Version map[string]uint64
 func logKey(log crdt.LogID) string { return fmt.Sprintf("%.4x", sha256.Sum256([]byte(log.String()))) }
 
 // versions returns the saves that wrote the records, and all that the machine holds.
-func versions(records []engine.Held, heads map[crdt.LogID]crdt.Head) (read, held Version, err error) {
+func versions(records map[crdt.RecordID]stored, heads map[crdt.LogID]crdt.Head) (read, held Version) {
 	last := map[crdt.LogID]uint64{}
 	for _, record := range records {
-		positions, err := engine.ParseVersion(record.Version)
-		if err != nil {
-			return nil, nil, err
-		}
-		for _, p := range positions {
+		for _, p := range record.saves {
 			last[p.Log] = max(last[p.Log], p.Seq)
 		}
 	}
@@ -37,7 +32,7 @@ func versions(records []engine.Held, heads map[crdt.LogID]crdt.Head) (read, held
 			read[logKey(log)] = seq
 		}
 	}
-	return read, held, nil
+	return read, held
 }
 
 // Includes reports whether v has every save that other has.

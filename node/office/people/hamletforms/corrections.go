@@ -40,6 +40,21 @@ func (v *visit) doubtsAboutCasualties(f received, listed map[string]any) (all []
 	return all
 }
 
+// repeated returns the entered form whose casualties a waiting correction only sends again. It says nothing new about
+// them, so what an officer has made of them since stands.
+func (x index) repeated(r row) (entered row, is bool) {
+	differs := func(other row) bool { return !other.Answered || other.Says != r.Says }
+	ancestors := x.ancestors(r.ID)
+	nearest := slices.IndexFunc(ancestors, func(id crdt.RecordID) bool { return x.rows[id].State == stateEntered })
+	if r.State != stateWaiting || !r.Answered || nearest < 0 {
+		return row{}, false
+	}
+	return x.rows[ancestors[nearest]], !slices.ContainsFunc(x.chain(r), func(other row) bool {
+		i := slices.Index(ancestors, other.ID) // Another correction of the same form may be entered.
+		return differs(other) && i <= nearest && (i >= 0 || other.State == stateEntered)
+	})
+}
+
 // correctedRecord returns the record that a form's chain is entered as, and the form that it was last entered from.
 func (v *visit) correctedRecord(f received) (record *engine.View, from received, err error) {
 	ids := v.index.ancestors(f.id)
@@ -78,7 +93,7 @@ func (f received) proposeUpdate(p *proposal, listed *engine.View, earlier map[st
 		p.update[damageNote.Name()] = withNote(listed.Values, damageNote.Get(earlier), damageNote.Get(p.values))
 	}
 	for _, field := range casualtyFields {
-		if delete(p.update, field.Name()); field.Has(p.values) {
+		if delete(p.update, field.Name()); field.Has(p.values) && !p.repeats {
 			p.update[field.Name()] = p.values[field.Name()]
 		}
 	}

@@ -274,3 +274,55 @@ func TestTheLongestWordsOnAHouseAndTheLongestNoteBothReachTheRecord(t *testing.T
 		t.Errorf("the note has %d letters", len([]rune(got)))
 	}
 }
+
+func TestACorrectionAboutSomethingElseLeavesTheOfficersCasualties(t *testing.T) {
+	n := newNetwork(t)
+	first := n.reported(chu, people{0, 1, 0})
+	record := n.box.entered(first)
+	n.box.node.Edit(record.Collection, record.ID, values{"Chet": int64(1), "MatTich": int64(0)})
+	second := n.reported(chu, people{0, 1, 0}, correcting(first))
+	n.wantLine("while it waits", "1 người chết", true)
+	if got := n.box.details(second); len(got.Update)+len(got.Doubts) > 0 {
+		t.Errorf("it proposes %v, and asks %v", got.Update, got.Doubts)
+	}
+	n.box.accept(second)
+	n.wantLine("after it is entered", "1 người chết", false)
+
+	changedBack := n.reported(chu, people{0, 1, 0}, correcting(n.reported(chu, people{1, 0, 0}, correcting(second))))
+	n.box.wantDoubt(changedBack, errFewerDead)
+}
+
+func TestAFormUpdatesNoHouseholdOfAnotherDisaster(t *testing.T) {
+	for _, hasReport := range []bool{true, false} {
+		t.Run(fmt.Sprint("the flood has a report: ", hasReport), func(t *testing.T) {
+			n := newNetwork(t)
+			began := n.Now().AddDate(0, 0, -11)
+			if hasReport {
+				testkit.Must(n.box.reports().BeginDisasterOf(t.Context(), "Hoa", "flood", began, nil))
+			}
+			flood := n.box.dayAt(began.UnixMilli())
+			record := n.box.entered(n.damage(chu, "Ngay", flood))
+			hail := n.damage(chu, "Ngay", n.today())
+			if got := n.box.details(hail).Listed; got != "" {
+				t.Errorf("the hail's form would update %s", got)
+			}
+			n.box.wantDoubt(hail, errOtherDay)
+			if got := n.box.details(n.damage(chu, "Ngay", daysAfter(flood, 1))).Listed; got != record.ID.String() {
+				t.Errorf("another form on the flood would update %q", got)
+			}
+		})
+	}
+}
+
+func TestALateCorrectionIsErasedUnlessItsFormWentOnlyForBeingSettled(t *testing.T) {
+	n := newNetwork(t)
+	waiting, returned, settled := n.damage(chu), n.damage("Hờ A Dơ"), n.damage("Cà Văn Muôn")
+	by := n.box.caller.Officer
+	testkit.Check(t, n.box.erase(t.Context(), by, "Theo đơn", []crdt.RecordID{waiting, returned}))
+	testkit.Check(t, n.box.giveFormBack(returned))
+	testkit.Check(t, n.box.giveFormBack(settled))
+	testkit.Check(t, n.box.erase(t.Context(), by, settledReason, []crdt.RecordID{settled}))
+	for old, goes := range map[crdt.RecordID]bool{waiting: true, returned: true, settled: false} {
+		n.wantErased(n.arrived(DamageForm, answering("ChuHo", chu), correcting(old)), stateWaiting, goes)
+	}
+}

@@ -8,11 +8,10 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/records/engine"
-	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/testkit"
 )
 
-// stormNight is an office that has entered half of its forms, of which each fiftieth has a missing person.
+// stormNight is an office that has entered half of its forms. Each fiftieth has a missing person, the rest zeros.
 type stormNight struct {
 	*network
 	acknowledger *Acknowledger
@@ -35,13 +34,12 @@ func (s *stormNight) receive(count int) (ids []crdt.RecordID) {
 	var changes []engine.Change
 	for range count {
 		s.delivered++
-		name := answer{Name: "ChuHo", Value: fmt.Sprint("Lò Văn ", s.delivered)}
-		items, more := []string{name.item()}, []fields.Value{forms.Form.Set(DamageForm), forms.Hamlet.Set(naPong)}
+		var says people
 		if s.delivered%50 == 0 {
-			items, more = append(items, answer{Name: "MatTich", Value: "1"}.item()), append(more, forms.Missing.Set(1))
+			says = people{0, 1, 0}
 		}
-		changes = append(changes, forms.Put(fmt.Sprintf("%032x", s.delivered), append(more,
-			forms.Name.Set(name.Value), forms.Answers.Set(items), forms.Received.Set(s.Now().UnixMilli()))...))
+		form := append(saying(fmt.Sprint("Lò Văn ", s.delivered), says), forms.Received.Set(s.Now().UnixMilli()))
+		changes = append(changes, forms.Put(fmt.Sprintf("%032x", s.delivered), form...))
 	}
 	for some := range slices.Chunk(changes, crdt.MaxRecords) {
 		save := forms.NewSave(program, some...)

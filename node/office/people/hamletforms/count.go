@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -21,6 +22,10 @@ const dead = 0 // its place in a toll
 
 func (t toll) hasAnybody() bool { return t[0].High+t[1].High+t[2].High > 0 }
 
+func (t toll) isWithin(other toll) bool {
+	return t[0].High <= other[0].High && t[1].High <= other[1].High && t[2].High <= other[2].High
+}
+
 // or returns the range of two statements about one household, of which either may be the later.
 func (t toll) or(other toll) toll {
 	for i, n := range other {
@@ -33,25 +38,28 @@ func between(low, high float64) damages.Span { return damages.Span{Value: low, L
 
 // note is what an office's register says of the household that a form was entered under.
 type note struct {
-	record    crdt.RecordID // the note is void once the form is entered as another
-	household crdt.RecordID // one of its entries
-	toll      toll
+	Record    crdt.RecordID // the note is void once the form is entered as another
+	Household crdt.RecordID // one of its entries
+	Toll      toll
+	Covered   bool // a disaster report has these casualties
 }
 
 func (n note) item() string {
-	t := n.toll
-	return fmt.Sprintf("%s %s %v %v %v %v %v %v",
-		n.record, n.household, t[0].Low, t[0].High, t[1].Low, t[1].High, t[2].Low, t[2].High)
+	t := n.Toll
+	return fmt.Sprintf("%s %s %v %v %v %v %v %v %t",
+		n.Record, n.Household, t[0].Low, t[0].High, t[1].Low, t[1].High, t[2].Low, t[2].High, n.Covered)
 }
 
-// notes returns an entered form's notes. It has several while machines that were apart haven't met.
-func (r row) notes() (all []note) {
-	for _, item := range r.Notes {
+// notesIn returns an entered form's notes. It has several while machines that were apart haven't met.
+func notesIn(items []string, entered crdt.RecordID) (all []note) {
+	for _, item := range items {
 		var record, household string
 		var t toll
-		_, err := fmt.Sscan(item, &record, &household, &t[0].Low, &t[0].High, &t[1].Low, &t[1].High, &t[2].Low, &t[2].High)
-		if err == nil && r.State == stateEntered && idIn(record) == r.Record {
-			all = append(all, note{r.Record, idIn(household), t.or(t)})
+		var covered bool
+		_, err := fmt.Sscan(item,
+			&record, &household, &t[0].Low, &t[0].High, &t[1].Low, &t[1].High, &t[2].Low, &t[2].High, &covered)
+		if err == nil && idIn(record) == entered {
+			all = append(all, note{entered, idIn(household), t.or(t), covered})
 		}
 	}
 	return all
@@ -59,17 +67,33 @@ func (r row) notes() (all []note) {
 
 // stands returns the casualties of a form's household: the office's numbers, or else the head's.
 func (r row) stands() toll {
-	notes := r.notes()
-	if len(notes) == 0 && r.State == stateEntered && r.Unharmed { // 1.3.0 notes no more than this.
+	if len(r.Notes) == 0 && r.State == stateEntered && r.Unharmed { // 1.3.0 notes no more than this.
 		return toll{}
-	} else if len(notes) == 0 {
+	} else if len(r.Notes) == 0 {
 		return r.Says
 	}
-	t := notes[0].toll
-	for _, n := range notes[1:] {
-		t = t.or(n.toll)
+	t := r.Notes[0].Toll
+	for _, n := range r.Notes[1:] {
+		t = t.or(n.Toll)
 	}
 	return t
+}
+
+// covers reports whether a form says that a report has some casualties. That holds for good, but not for more of them.
+func (r row) covers(t toll) bool {
+	if len(r.Notes) == 0 { // 1.3.0 writes only the flag.
+		return r.Reported && t.isWithin(r.Says)
+	}
+	return slices.ContainsFunc(r.Notes, func(n note) bool { return n.Covered && t.isWithin(n.Toll) })
+}
+
+// isUnreported reports whether a form's household may have casualties that no report has.
+func (r row) isUnreported() bool {
+	lacks := func(n note) bool { return n.Toll.hasAnybody() && !r.covers(n.Toll) }
+	if len(r.Notes) > 0 {
+		return slices.ContainsFunc(r.Notes, lacks)
+	}
+	return lacks(note{Toll: r.stands()})
 }
 
 // digest identifies what is entered and noted in a hamlet's forms. A machine that writes it has seen them all, so the
@@ -78,7 +102,8 @@ func digest(hamlet []row) string {
 	var text []byte
 	for _, r := range hamlet {
 		if r.State == stateEntered {
-			text = fmt.Appendln(text, r.ID, r.Record, r.Notes)
+			text = append(append(text, r.ID[:]...), r.Record[:]...)
+			text = append(append(text, strings.Join(r.Items, ",")...), '\n')
 		}
 	}
 	return downlink.Digest(text)[:16]
@@ -102,8 +127,8 @@ func (x index) households(hamlet []row) (groups [][]row) {
 		if join(r.ID, x.keyOf(r).first); r.State == stateEntered {
 			join(r.ID, r.Record)
 		}
-		for _, n := range r.notes() {
-			join(r.ID, n.household)
+		for _, n := range r.Notes {
+			join(r.ID, n.Household)
 		}
 	}
 	at := map[crdt.RecordID]int{}
@@ -135,8 +160,11 @@ func (x index) claimOf(household []row) (c claim) {
 			continue
 		}
 		t := r.stands()
+		if entered, is := x.repeated(r); is {
+			t = entered.stands()
+		}
 		c.entered = c.entered || r.State == stateEntered
-		c.open = c.open || r.State == stateWaiting || !r.Reported && t.hasAnybody()
+		c.open = c.open || r.State == stateWaiting || r.isUnreported()
 		unaccepted = max(unaccepted, t[dead].High)
 		// A correction replaces what the head has said. It can't know what an officer or another form has added.
 		if replaced && t == r.Says && x.isAnsweredAgain(r, household) {

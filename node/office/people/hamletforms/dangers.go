@@ -27,9 +27,10 @@ type Dangers struct {
 	part.Env
 	Reports *reports.Desk // nil at a province, which doesn't read the lists of households
 
-	names hamletNames
-	mu    sync.Mutex // guards noted
-	noted memo.Cache[string, index]
+	names  hamletNames
+	mu     sync.Mutex            // guards what follows
+	stored map[crdt.RecordID]row // the forms that noted follows from
+	noted  memo.Cache[string, index]
 }
 
 // HamletDanger is what a hamlet's uncovered forms say.
@@ -118,7 +119,8 @@ func (d *Dangers) urgentForms() (index, error) {
 func (x index) byHamlet() map[place][]row {
 	hamlets := map[place][]row{}
 	for _, r := range x.where(func(row) bool { return true }) {
-		hamlets[x.placeOf(r)] = append(hamlets[x.placeOf(r)], r)
+		at := x.placeOf(r)
+		hamlets[at] = append(hamlets[at], r)
 	}
 	return hamlets
 }
@@ -126,7 +128,7 @@ func (x index) byHamlet() map[place][]row {
 // counted returns the forms in whose chain the head has answered about casualties.
 func (x index) counted(hamlet []row) []row {
 	return slices.DeleteFunc(slices.Clone(hamlet), func(r row) bool {
-		return !slices.ContainsFunc(x.chain(r), func(r row) bool { return r.Answered })
+		return !r.Answered && !slices.ContainsFunc(x.chain(r), func(r row) bool { return r.Answered })
 	})
 }
 
@@ -138,7 +140,7 @@ func (x index) dangerOf(hamlet []row) (out HamletDanger) {
 			subtle.XORBytes(out.Mark[:], out.Mark[:], r.ID[:])
 		}
 		waits := x.waits(r) && slices.ContainsFunc(x.chain(r), row.isUrgent)
-		if waits || r.State == stateEntered && !r.Reported && r.stands().hasAnybody() {
+		if waits || r.State == stateEntered && r.isUnreported() {
 			out.Waiting, out.ReceivedMS = out.Waiting || waits, max(out.ReceivedMS, r.ReceivedMS)
 		}
 		if waits && r.Danger != "" && !slices.Contains(dangers, r.Danger) {

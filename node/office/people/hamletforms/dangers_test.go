@@ -167,3 +167,24 @@ func TestAHamletsMarkChangesOnlyWhenAnotherFormArrives(t *testing.T) {
 		t.Error("a return would raise a new alarm")
 	}
 }
+
+func TestAReportCoversNoDeathThatAnotherMachineHasNotedMeanwhile(t *testing.T) {
+	n, ctx := newNetwork(t), t.Context()
+	desk := n.box.reports()
+	report := testkit.Must(desk.BeginDisasterOf(ctx, "Hoa", "", n.Now(), nil))
+	id := n.reported(chu, people{0, 1, 0})
+	record := n.box.entered(id)
+	n.wantLine("after it is entered", "1 người mất tích", false)
+
+	n.laptop.node.Edit(record.Collection, record.ID, values{"Chet": int64(1), "MatTich": int64(0)})
+	n.laptop.runLoops()
+	testkit.Check(t, desk.Type(ctx, report, testkit.Must(form.Decode("D9=1"))))
+	testkit.Check(t, desk.Send(ctx, "Hoa", report, testkit.Must(desk.Open(ctx, report, "", 0)).Version, false))
+	n.box.runLoops()
+	n.call(n.laptop, n.box)
+	n.server.wantDangers("with both notes", dangerRow{"0 đến 1 người chết, 0 đến 1 người mất tích", false})
+	n.wantLine("after they have met", "1 người chết", false)
+	if forms.Reported.Get(n.server.form(id)) {
+		t.Error("a member of 1.3.0 would take the death for reported")
+	}
+}

@@ -37,6 +37,7 @@ type disaster struct {
 	damages.Disaster
 	report string
 	list   damages.List
+	homes  map[crdt.RecordID]*damages.Household // by entry; nil until one is looked for
 }
 
 // lists reads each disaster's households once.
@@ -117,8 +118,11 @@ func (l *lists) householdOf(entry engine.Held, ids []crdt.RecordID) (*damages.Ho
 		if err != nil {
 			return nil, err
 		}
+		if d.homes == nil {
+			d.homes = d.list.ByEntry()
+		}
 		for _, id := range ids {
-			if home := d.list.Of(id); home != nil {
+			if home := d.homes[id]; home != nil {
 				return home, nil
 			}
 		}
@@ -134,22 +138,29 @@ func (s *Service) dayAt(ms int64) string {
 	return time.UnixMilli(ms).In(s.Pack().Zone()).Format(time.DateOnly)
 }
 
+// isCredible reports whether a form can be about a day.
+func (v *visit) isCredible(f received, day string) bool {
+	receipt := v.dayAt(forms.Received.Get(f.values))
+	return day <= receipt && day >= daysAfter(receipt, -waitingDays)
+}
+
+// isNear reports whether a head's day fits a disaster's first.
+func isNear(said, first string) bool {
+	return first >= daysAfter(said, -fittingDays) && first <= daysAfter(said, fittingDays)
+}
+
 // dayFor returns the day by which a form's disaster is chosen, and why an officer has to check it, if she has to. said
 // is the head's day, which a form of 1.3.0 lacks, and given is the officer's.
 func (v *visit) dayFor(f received, said, given string) (day string, doubt, err error) {
 	receipt := v.dayAt(forms.Received.Get(f.values))
-	isCredible := func(day string) bool { return day <= receipt && day >= daysAfter(receipt, -waitingDays) }
 	written := v.dayAt(forms.Written.Get(f.values))
-	if !isCredible(written) {
+	if !v.isCredible(f, written) {
 		written = receipt
 	}
-	if day = written; isCredible(said) {
+	if day = written; v.isCredible(f, said) {
 		day = said
 	}
-	fits := func(first string) bool {
-		return said == "" && first <= written ||
-			said != "" && first >= daysAfter(said, -fittingDays) && first <= daysAfter(said, fittingDays)
-	}
+	fits := func(first string) bool { return said == "" && first <= written || said != "" && isNear(said, first) }
 	if given != "" {
 		if !fits(given) {
 			doubt = errOtherDay

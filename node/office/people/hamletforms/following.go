@@ -34,7 +34,7 @@ func (s *Service) Follow(ctx context.Context) error {
 	if len(x.rows) == 0 || err != nil {
 		return err
 	}
-	erased, err := s.Erasures.Ordered()
+	erased, err := s.Erasures.Ordered(settledReason) // Tidying up takes no later correction with it.
 	hasChanged := s.changesUntil(now)
 	var due []crdt.RecordID
 	for _, first := range x.firsts() {
@@ -42,7 +42,7 @@ func (s *Service) Follow(ctx context.Context) error {
 		if !slices.ContainsFunc(chain, func(r row) bool { return !r.Erased }) {
 			continue
 		}
-		goes := slices.ContainsFunc(chain, func(r row) bool { return erased[r.Record] || erased[r.Own] })
+		goes := slices.ContainsFunc(chain, func(r row) bool { return erased[r.ID] || erased[r.Record] || erased[r.Own] })
 		if !goes && slices.ContainsFunc(chain, hasChanged) {
 			restricted, failed := s.followChain(ctx, x, chain)
 			goes, err = restricted, errors.Join(err, failed)

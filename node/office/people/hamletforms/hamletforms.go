@@ -24,6 +24,7 @@
 //
 // A return can be taken back. Deleting a record leaves its form entered, and an officer can then make the form wait
 // again. Erasing or restricting a record erases its form, which keeps its state and can never be filled again.
+// A correction that arrives later is erased too, unless its form was erased only for being settled.
 //
 // # Older programs
 //
@@ -64,7 +65,7 @@ type Service struct {
 // Erasures is the part of package erasures that forms need.
 type Erasures interface {
 	OrderAll(ctx context.Context, by auth.Officer, reason, collection string, ids []crdt.RecordID, fields []string) error
-	Ordered() (map[crdt.RecordID]bool, error)
+	Ordered(exceptFor string) (map[crdt.RecordID]bool, error)
 }
 
 // Part returns what the feature adds to a node.

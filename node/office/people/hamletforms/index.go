@@ -34,7 +34,8 @@ type row struct {
 	Says               toll
 	Answered           bool // it has a number of casualties, which may be 0
 	Reported, Unharmed bool
-	Notes              []string // of [note.item]
+	Items              []string // of [note.item]
+	Notes              []note   // those of the items that are about its record
 	Compared           string
 }
 
@@ -45,7 +46,10 @@ func rowOf(pack *schema.Pack, id crdt.RecordID, scope crdt.Scope, v map[string]a
 		Danger: forms.Danger.Get(v), State: stateOf(v), ReceivedMS: forms.Received.Get(v), Erased: isErased(v),
 		Who: crc32.ChecksumIEEE([]byte(names.Key(forms.Name.Get(v)))), Answered: answered(v) > 0,
 		Reported: forms.Reported.Get(v), Unharmed: forms.Unharmed.Get(v), Compared: forms.Compared.Get(v),
-		Notes: slices.Sorted(slices.Values(forms.Notes.Get(v))),
+		Items: slices.Sorted(slices.Values(forms.Notes.Get(v))),
+	}
+	if r.State == stateEntered {
+		r.Notes = notesIn(r.Items, r.Record)
 	}
 	for i, field := range casualtyFields {
 		r.Says[i] = damages.Exact(float64(field.Get(v)))
@@ -131,13 +135,18 @@ func newIndex(pack *schema.Pack, rows map[crdt.RecordID]row) index {
 }
 
 // where returns some rows in the order of their IDs, which is the same on all machines.
-func (x index) where(wanted func(row) bool) (some []row) {
-	for _, r := range x.rows {
+func (x index) where(wanted func(row) bool) []row {
+	var ids []crdt.RecordID
+	for id, r := range x.rows {
 		if wanted(r) {
-			some = append(some, r)
+			ids = append(ids, id)
 		}
 	}
-	slices.SortFunc(some, func(a, b row) int { return bytes.Compare(a.ID[:], b.ID[:]) })
+	slices.SortFunc(ids, func(a, b crdt.RecordID) int { return bytes.Compare(a[:], b[:]) })
+	some := make([]row, len(ids))
+	for i, id := range ids {
+		some[i] = x.rows[id]
+	}
 	return some
 }
 

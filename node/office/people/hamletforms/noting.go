@@ -5,12 +5,12 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/base/memo"
-	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/office/people/damages"
 	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -34,20 +34,28 @@ func (d *Dangers) NoteReported(ctx context.Context) error {
 		return err
 	}
 	var changes []engine.Change
-	for _, r := range x.where(func(r row) bool { return fmt.Sprint(r) != fmt.Sprint(stored.rows[r.ID]) }) {
+	for _, r := range x.where(func(r row) bool { return !r.isNotedAs(stored.rows[r.ID]) }) {
 		changes = append(changes, forms.Update(r.ID, forms.Reported.Set(r.Reported), forms.Unharmed.Set(r.Unharmed),
-			forms.Notes.Set(r.Notes), forms.Compared.Set(r.Compared)))
+			forms.Notes.Set(r.Items), forms.Compared.Set(r.Compared)))
 	}
 	return forms.Save(ctx, d.Unfiltered, program, changes...)
+}
+
+func (r row) isNotedAs(other row) bool {
+	return r.Reported == other.Reported && r.Unharmed == other.Unharmed && r.Compared == other.Compared &&
+		slices.Equal(r.Items, other.Items)
 }
 
 // withHouseholds returns the forms as they will be once all is noted in them.
 func (d *Dangers) withHouseholds(ctx context.Context, stored index) (index, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	key := fmt.Appendf(nil, "%d %p %v", memo.Revision(d.Unfiltered, notedFrom...), stored.pack,
-		stored.where(func(row) bool { return true }))
-	return d.noted.Get(downlink.Digest(key), func() (index, error) {
+	if !reflect.DeepEqual(d.stored, stored.rows) {
+		d.noted.Reset()
+	}
+	d.stored = stored.rows
+	key := fmt.Sprintf("%d %p", memo.Revision(d.Unfiltered, notedFrom...), stored.pack)
+	return d.noted.Get(key, func() (index, error) {
 		c, _ := stored.pack.Collection(damages.Collection)
 		register, err := damages.Open(ctx, d.Unfiltered, c, d.Scope)
 		if err != nil {
@@ -64,7 +72,7 @@ func (d *Dangers) withHouseholds(ctx context.Context, stored index) (index, erro
 			}
 			all := digest(counted)
 			first := slices.IndexFunc(counted, func(r row) bool { return r.State == stateEntered })
-			lacksNote := func(r row) bool { return r.State == stateEntered && len(r.notes()) == 0 }
+			lacksNote := func(r row) bool { return r.State == stateEntered && len(r.Notes) == 0 }
 			isCompared := func(r row) bool { return r.Compared == all }
 			if first >= 0 && !slices.ContainsFunc(counted, lacksNote) && !slices.ContainsFunc(counted, isCompared) {
 				counted[first].Compared = all
@@ -87,45 +95,47 @@ type noting struct {
 // follow returns what a form should say. Release 1.3.0 writes Reported and Unharmed too, and must find them right.
 func (n noting) follow(r row) (_ row, err error) {
 	if r.State != stateEntered {
-		r.Reported, r.Unharmed, r.Notes = false, false, nil
+		r.Reported, r.Unharmed, r.Items = false, false, nil
 		return r, nil
 	}
-	before, earlier := r.stands(), r.notes()
+	earlier := r.Notes
 	isOld := n.lists.Now().Sub(time.UnixMilli(r.ReceivedMS)) > followedFor
 	entry, arrived := n.register.Get(r.Record) // Another machine of the office may have written it.
-	if !arrived || isOld && len(earlier) == 1 && (r.Reported || !before.hasAnybody()) {
+	if !arrived || isOld && len(earlier) == 1 && !r.isUnreported() {
 		return r, nil
 	}
 	now, err := n.noteOn(entry, earlier)
 	if err != nil {
 		return r, err
 	}
-	// A report covers casualties for good, unless there are more of them.
-	for i := range before {
-		r.Reported = r.Reported && (len(earlier) == 0 || now.toll[i].High <= before[i].High)
-	}
-	if !r.Reported && now.toll.hasAnybody() {
-		if r.Reported, err = n.isCovered(now.household); err != nil {
+	if now.Covered = r.covers(now.Toll); !now.Covered && now.Toll.hasAnybody() {
+		if now.Covered, err = n.isCovered(now.Household); err != nil {
 			return r, err
 		}
 	}
-	r.Notes, r.Unharmed = []string{now.item()}, !r.Reported && (entry.Deleted || casualties(entry.Values) == 0)
+	if len(r.Items) != 1 || !slices.Equal(earlier, []note{now}) {
+		r.Items, r.Notes, r.Reported = []string{now.item()}, []note{now}, false
+	}
+	// A flag that 1.3.0 has set beside the same note stays, so that the two releases don't keep undoing each other.
+	r.Reported = r.Reported || now.Covered
+	r.Unharmed = !r.Reported && (entry.Deleted || casualties(entry.Values) == 0)
 	return r, nil
 }
 
 // noteOn follows a deleted entry to the household of which it was a duplicate, if there is one.
 func (n noting) noteOn(entry engine.Held, earlier []note) (note, error) {
-	out, ids := note{record: entry.ID, household: entry.ID}, []crdt.RecordID{entry.ID}
+	out, ids := note{Record: entry.ID, Household: entry.ID}, []crdt.RecordID{entry.ID}
 	for _, old := range earlier {
-		ids = append(ids, old.household)
+		ids = append(ids, old.Household)
 	}
 	home, err := n.lists.householdOf(entry, ids)
 	if home != nil {
 		byID := func(a, b damages.Entry) int { return bytes.Compare(a.ID[:], b.ID[:]) }
-		out.household = slices.MinFunc(home.Entries, byID).ID
+		out.Household = slices.MinFunc(home.Entries, byID).ID
 		for i, field := range casualtyFields { // The register has these fields under the same names.
-			out.toll[i] = home.Count(field.Name())
+			out.Toll[i] = home.Count(field.Name())
 		}
+		out.Toll = out.Toll.or(out.Toll) // Only the ends of a range are noted.
 	}
 	return out, err
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
+	"github.com/vungxa/vungxa/node/office/people/damages"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
@@ -29,9 +30,10 @@ type proposal struct {
 	unfit  []int // the answers that aren't among the values
 	doubts []doubt
 
-	listed string         // the ID of a record about the same household or person
-	update map[string]any // what the form changes in that
-	amends bool           // that was entered from the form's chain
+	listed  string         // the ID of a record about the same household or person
+	update  map[string]any // what the form changes in that
+	amends  bool           // that was entered from the form's chain
+	repeats bool           // it was entered from a form with the same casualties
 }
 
 // doubt is why an officer has to look at a field.
@@ -54,12 +56,16 @@ func (v *visit) propose(f received, day string) (proposal, error) {
 	} else if !p.amends && err == nil {
 		listed, err = v.record(f, p.listed)
 	}
+	repeated, repeats := v.index.repeated(v.index.rows[f.id])
+	p.repeats = repeats && repeated.ID == from.id
 	var before map[string]any
 	if listed != nil && err == nil {
 		before = listed.Values
 		f.proposeUpdate(&p, listed, earlier.values)
 	}
-	p.doubts = append(v.doubtsAboutCasualties(f, before), p.doubts...)
+	if !p.repeats {
+		p.doubts = append(v.doubtsAboutCasualties(f, before), p.doubts...)
+	}
 	return p, err
 }
 
@@ -147,11 +153,10 @@ func (v *visit) proposeDamage(f received, given string, p *proposal) error {
 			p.values[field.Name()] = field.Get(p.values)
 		}
 	}
-	day, question, err := v.dayFor(f, damageDay.Get(p.values), given)
+	said := damageDay.Get(p.values)
+	day, question, err := v.dayFor(f, said, given)
 	if err != nil {
 		return err
-	} else if question != nil {
-		p.doubts = append(p.doubts, doubt{damageDay.Name(), question})
 	}
 	d, err := v.lists.on(day)
 	if err != nil {
@@ -162,7 +167,17 @@ func (v *visit) proposeDamage(f received, given string, p *proposal) error {
 		p.values[damageDisaster.Name()] = d.ID
 	}
 	if home := d.list.Find(v.pack, p.values); home != nil {
-		p.listed = home.Entries[0].ID.String()
+		// The household may have been hit again, by a disaster that has no report yet.
+		if i := slices.IndexFunc(home.Entries, func(e damages.Entry) bool {
+			return !v.isCredible(f, said) || isNear(said, cmp.Or(d.FirstDay, damageDay.Get(e.Values)))
+		}); i >= 0 {
+			p.listed = home.Entries[i].ID.String()
+		} else if question == nil {
+			question = errOtherDay
+		}
+	}
+	if question != nil {
+		p.doubts = append(p.doubts, doubt{damageDay.Name(), question})
 	}
 	return nil
 }

@@ -43,7 +43,7 @@ var forms = fields.Declare[struct {
 	Held     fields.Number `field:"XaNhan"`
 	Record   fields.Text   `field:"BanGhi"`
 	Returned fields.Text   `field:"TraLai"`          // a key of reasons
-	Reported fields.Flag   `field:"DaBaoCao"`        // a disaster report covers its casualties
+	Reported fields.Flag   `field:"DaBaoCao"`        // for 1.3.0: a disaster report covers its casualties
 	Unharmed fields.Flag   `field:"KhongThuongVong"` // its record has no casualties now, or is deleted
 	Notes    fields.List   `field:"SoCuaHo"`         // of [note.item]
 	Compared fields.Text   `field:"DaSoHo"`          // a [digest]

@@ -81,9 +81,10 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
   const opened = { ...openDraft(collection, into), ...(into ? {} : typeIn(collection, proposed)) }
   const update = (into ? (form.update ?? {}) : {}) as Values
   const draft = { ...opened, ...typeIn(collection, update), ...typed }
-  // She has answered a question by typing into its field, and an update asks only about what it changes.
+  // She has answered a question by typing into its field. An update asks only about what it changes, the casualties,
+  // and the day, since the record may be of another disaster.
   const questions = (form.doubts ?? []).filter(
-    ({ field }) => !(field in typed) && (!into || field in update || casualties.includes(field)),
+    ({ field }) => !(field in typed) && (!into || field in update || casualties.includes(field) || field === 'Ngay'),
   )
   const enter = useWrite([], async (values: Values) => {
     const namesake = way === 'another' && form.form === 'damage' && { HoKhac: true }

@@ -180,6 +180,17 @@ it('asks about a correction’s doubt before it changes its record, and empties 
   )
 })
 
+it('asks about the disaster before an update that leaves the day as it is', async () => {
+  const record = answer({ ...boat(), id: 'old', version: 'seen', values: { ChuHo: 'Sơn', Ngay: '2026-07-20' } })
+  const doubts = [{ field: 'Ngay', text: named('Hãy xem lại ngày.') }]
+  const api = await list([form('Sơn', { listed: 'old', amends: true, update: { GiaSuc: 2 }, doubts })], { record })
+  await press('So sánh')
+  await screen.findByLabelText('Gia súc')
+  await submit('Vào sổ')
+  await within(screen.getByRole('dialog')).findByText('Hãy xem lại ngày.')
+  expect(api.enterHamletForm).not.toHaveBeenCalled()
+})
+
 it('keeps the corrections when the node refuses them', async () => {
   await list([form('Chứ')], { enterHamletForm: () => Promise.reject(new Problem('conflict', 409, 'Sổ đã khóa.')) })
   await press('Chứ')
