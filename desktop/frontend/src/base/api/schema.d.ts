@@ -10570,7 +10570,7 @@ export interface components {
 			status: "present" | "died" | "left" | "unlisted" | "casualty";
 			/** Format: int64 */
 			version: number;
-			warnings?: ("ticked_twice" | "changed_apart" | "late" | "paid_removed" | "paid_differs" | "all_taken_back" | "died" | "left" | "unlisted" | "casualty" | "nobody" | "nothing" | "twice")[] | null;
+			warnings?: ("ticked_twice" | "changed_apart" | "late" | "paid_removed" | "paid_differs" | "all_taken_back" | "died" | "left" | "unlisted" | "casualty" | "nobody" | "fewer" | "nothing" | "twice" | "stored_twice")[] | null;
 		};
 		HandoutSaved: {
 			/** @description Of the hand-out. After the action sheet, of the record that takes a hamlet's files. */
@@ -17980,6 +17980,16 @@ export interface components {
 			 * @description Those that may belong in the list, and of which that isn't known.
 			 */
 			unknown: number;
+			/**
+			 * Format: int64
+			 * @description The hamlets asked about that no list of residents covers.
+			 */
+			unlisted?: number;
+			/**
+			 * Format: int64
+			 * @description If it is by poverty: the poverty lists' rows without a household.
+			 */
+			unplaced?: number;
 		};
 		TargetRequest: {
 			others: string;
