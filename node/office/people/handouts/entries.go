@@ -87,7 +87,9 @@ func entryIn(id crdt.RecordID, v map[string]any) *entry {
 }
 
 // NamesItsRecipient reports whether an entry has the name of someone without a record, whose row it begins.
-func NamesItsRecipient(values map[string]any) bool { return entryIn(crdt.RecordID{}, values).name != "" }
+func NamesItsRecipient(values map[string]any) bool {
+	return entryIn(crdt.RecordID{}, values).name != ""
+}
 
 func (e *entry) values(handout string) map[string]any {
 	all := map[string]any{
