@@ -84,6 +84,7 @@ type listCount struct {
 	version damages.Version
 	// basis is the same on all machines that have counted the same entries. It is empty if the list isn't in use.
 	basis string
+	dead  *mergedCell // as sent; nil if no answer has filled it in
 }
 
 func (d *Desk) countHouseholds(ctx context.Context, r *report, sent *merged) (listCount, error) {
@@ -93,6 +94,11 @@ func (d *Desk) countHouseholds(ctx context.Context, r *report, sent *merged) (li
 	}
 	l := listCount{totals: list.Totals(), version: damages.Version{}}
 	l.version.Add(list.Version)
+	for ref, c := range sent.byRef {
+		if ref.Cell() == deadCell {
+			l.dead = c
+		}
+	}
 	for _, v := range sent.history {
 		if list.Held.Includes(v.list) {
 			l.version.Add(v.list)
@@ -128,6 +134,18 @@ func (l listCount) lags(c *mergedCell) bool {
 	return slices.ContainsFunc(c.live(), func(w write) bool { return w.isCount() && !l.includes(w) })
 }
 
+// foundDead returns by how many a count may fall unasked: that of the missing by as many as the dead have risen since.
+func (l listCount) foundDead(c *mergedCell, counted write) float64 {
+	if c.ref.Cell() != missingCell {
+		return 0
+	}
+	var before damages.Span
+	if l.dead != nil {
+		before = l.dead.spanSeenBy(counted.revision)
+	}
+	return max(0, l.totals[deadCell].Low-before.High)
+}
+
 // follow returns the mark that brings a cell up to date with the list, or none. taken says that an officer has chosen
 // the list's number for it. Without that, neither casualties nor a typed number are lowered.
 func (l listCount) follow(c *mergedCell, taken bool) mark {
@@ -141,7 +159,8 @@ func (l listCount) follow(c *mergedCell, taken bool) mark {
 	case slices.ContainsFunc(live, write.isCount):
 		for _, w := range filter(live, l.includes) {
 			if c.topic.isCasualty() && !taken {
-				count.Value, count.High = max(count.Value, w.span.Value), max(count.High, w.span.Value)
+				least := w.span.Value - l.foundDead(c, w)
+				count.Value, count.High = max(count.Value, least), max(count.High, least)
 			}
 		}
 		if count != c.spanOf(filter(c.writes, l.includes)) {

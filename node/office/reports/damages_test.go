@@ -68,8 +68,8 @@ func TestAMissingPersonWhoIsFoundDeadAlertsAgain(t *testing.T) {
 	w.play("a, meet")
 	w.acknowledge(w.emergencies()[0])
 	w.a.node.Edit("damages", id, map[string]any{"MatTich": int64(0), "Chet": int64(1)})
-	w.wantOffer(w.a, "D9", "1", "0")
-	w.play("a D9=0, meet")
+	w.wantOffer(w.a, "D9", "0", "0")
+	w.play("a, meet")
 	testkit.Equal(t, "the alert", w.emergencies()[0].Summary.EN, "1 dead")
 }
 

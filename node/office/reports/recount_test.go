@@ -78,6 +78,17 @@ func TestADisputedRowIsARangeUntilItIsSettled(t *testing.T) {
 	l.allShow(id, "D8=1")
 }
 
+func TestAListedMissingPersonWhoIsFoundDeadCountsOnce(t *testing.T) {
+	l, a, _, id := newFlood(t)
+	found, alive := a.list(id, "Lò Văn Hòa", "MatTich", 1), a.list(id, "Vàng A Chu", "MatTich", 1)
+	a.send(id, "")
+	l.allShow(id, "D9=2")
+	a.node.Edit("damages", found, map[string]any{"Chet": int64(1), "MatTich": int64(0)})
+	l.allShow(id, "D8=1|D9=1")
+	a.correct(alive, "MatTich", 0)
+	l.allShow(id, "D8=1|D9=0 to 1") // Only a person says that fewer are lost.
+}
+
 func TestARowThatWasEditedAndDeletedIsARange(t *testing.T) {
 	l, a, b, id := newFlood(t)
 	a.list(id, "Vàng A Chu", "Chet", 1)

@@ -104,20 +104,24 @@ async function update({ page, base }) {
 }
 
 async function recount({ page }) {
-  await press(page, 'Hộ bị thiệt hại')
-  await press(page, 'Lò Văn Hòa')
-  await input(page, 'Chet').fill('1')
-  await input(page, 'MatTich').fill('0')
-  await submit(page, 'Lưu')
-  await page.goBack()
+  const correct = async (values) => {
+    await press(page, 'Hộ bị thiệt hại')
+    await press(page, 'Lò Văn Hòa')
+    for (const [name, value] of Object.entries(values)) await input(page, name).fill(value)
+    await submit(page, 'Lưu')
+    await page.goBack()
+  }
   const shows = (cell, text) => page.locator(`[data-cell="${cell}"]`).getByText(text, { exact: true }).waitFor()
+  await correct({ Chet: '1', MatTich: '0' })
   await shows('D8', '1')
-  await shows('D9', '0 đến 1')
+  await shows('D9', '0')
+  await correct({ Chet: '0' })
+  await shows('D8', '0 đến 1')
   await accessible(page, 'a range')
   await press(page, 'Lấy số từ danh sách hộ')
   await press(page, 'Chốt số liệu')
   await submit(page, 'Chốt số liệu')
-  await shows('D9', '0')
+  await shows('D8', '0')
 }
 
 async function storm({ laptop }) {
