@@ -167,7 +167,7 @@ func (a acting) on(r *row) (*entry, error) {
 	switch a.Action {
 	case "change":
 		e.kind, e.share, e.about = listed, r.share, ids(r.listings)
-		e.amount = a.amount
+		e.amount, e.people = a.amount, cmp.Or(a.membersFor(a.amount), r.people)
 		e.proxy, e.proxyName = a.receiver(r)
 		return e, a.mayChange(e.amount)
 	case "remove":

@@ -285,6 +285,19 @@ func TestTwoOfficersWhoEachTakeBackOneTickAreAsked(t *testing.T) {
 	a.expect(an, 0, 0, "all_taken_back")
 }
 
+func TestATickThatTheOtherMachineTookBackWithoutKnowingItIsAskedAbout(t *testing.T) {
+	a, b := withOneRow(t)
+	a.do("pay", an)
+	b.do("pay", an)
+	a.takeBack("Hoa", an)
+	a.sync(b)
+	a.expect(an, 600_000, 600_000, "back_apart")
+	a.takeBack("Đức", an)
+	a.expect(an, 0, 0)
+	a.do("pay", an)
+	a.expect(an, 600_000, 600_000)
+}
+
 func TestARepeatedRequestIsOneTick(t *testing.T) {
 	a, b := withOneRow(t)
 	pay := a.request(HandoutAction{Action: "pay"}, an)
@@ -597,6 +610,7 @@ func TestADeathGetsAWarningWhoeverSigns(t *testing.T) {
 	a.expect(an, 0, 0, "fewer")
 	a.act(HandoutAction{Action: "change", Money: "600000", Quantity: "22,5"}, an)
 	a.expect(an, 0, 0)
+	same(t, "the members on the sheet", a.row(an).Members, 1)
 }
 
 func TestBadAmountsAreRefused(t *testing.T) {

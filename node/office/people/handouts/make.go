@@ -140,6 +140,18 @@ func (b *book) due(people int64) amount {
 	return a
 }
 
+// membersFor returns for how many people an amount is, or 0 if it isn't given for each or doesn't divide evenly.
+func (b *book) membersFor(a amount) int64 {
+	each := amountIn(b.values)
+	switch {
+	case b.flag("LuongTheoKhau") && each.goods > 0 && a.goods%each.goods == 0:
+		return int64(a.goods / each.goods)
+	case b.flag("TienTheoKhau") && each.money > 0 && a.money%each.money == 0:
+		return a.money / each.money
+	}
+	return 0
+}
+
 func idOf(text string) households.ID {
 	id, notAnID := crdt.ParseRecordID(text)
 	if notAnID != nil {

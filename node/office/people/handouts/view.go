@@ -79,7 +79,7 @@ type HandoutRow struct {
 	Due      HandoutAmount  `json:"due"`
 	Low      HandoutAmount  `json:"low"`
 	High     HandoutAmount  `json:"high"`
-	Warnings []string       `json:"warnings,omitempty" enum:"ticked_twice,changed_apart,late,paid_removed,paid_differs,all_taken_back,died,left,unlisted,casualty,nobody,fewer,nothing,twice,stored_twice"`
+	Warnings []string       `json:"warnings,omitempty" enum:"ticked_twice,changed_apart,back_apart,late,paid_removed,paid_differs,all_taken_back,died,left,unlisted,casualty,nobody,fewer,nothing,twice,stored_twice"`
 	History  []HandoutEntry `json:"history,omitempty" doc:"Left out while the row is as it was made."`
 }
 

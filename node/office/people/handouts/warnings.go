@@ -237,11 +237,16 @@ func (v *survey) warn(r *row, twins, rivals []string) {
 			return slices.ContainsFunc(s.counted, func(tick string) bool { return slices.Index(e.about, tick) > 0 })
 		})
 	}
+	// An officer said that the row wasn't paid, and didn't know of these ticks.
+	unknown := where(r.ticks, func(tick *entry) bool {
+		return slices.ContainsFunc(ofKind(backs, back), func(e *entry) bool { return tick.step <= e.step })
+	})
 	home := v.roll.Homes[idOf(r.household)]
 	slices.Sort(twins)
 
 	add(r.isUnsettled(), "ticked_twice")
 	add(r.disputed, "changed_apart")
+	add(len(unknown) > 0, "back_apart", ids(unknown))
 	add(len(late) > 0, "late", ids(late))
 	add(len(differing) > 0 && r.removed, "paid_removed", ids(differing))
 	add(len(differing) > 0 && !r.removed, "paid_differs", ids(differing), r.amount)

@@ -79,6 +79,7 @@ export default {
       late: 'An entry arrived after closing',
       paid_removed: 'Paid, but removed from the list',
       paid_differs: 'The payment differs from the share',
+      back_apart: 'One machine ticked it, and another took its tick back',
       all_taken_back: 'Two machines changed its ticks, and none is left',
       died: 'The recipient has died',
       left: 'The recipient has left',

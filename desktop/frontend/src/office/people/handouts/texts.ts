@@ -76,6 +76,7 @@ export const handoutsTexts = defineTexts({
     warning: {
       ticked_twice: 'Ghi đã phát nhiều lần: {{names}}',
       changed_apart: 'Hai máy sửa khác nhau',
+      back_apart: 'Một máy ghi đã phát, máy khác đã hủy',
       late: 'Có lần ghi về sau khi khóa đợt',
       paid_removed: 'Đã phát, nhưng đã bỏ khỏi danh sách',
       paid_differs: 'Số đã phát khác số được cấp',
