@@ -26,8 +26,9 @@ const (
 )
 
 var (
-	errOtherDay = node.Errorf(node.Conflict, "Ngày trên phiếu không khớp với đợt thiên tai. Hãy xem lại ngày.",
-		"the form's day doesn't fit the disaster; check the day")
+	errOtherDay = node.Errorf(node.Conflict,
+		"Ngày trên phiếu không khớp với đợt thiên tai. Hãy xem lại ngày; nếu là đợt mới, hãy báo đợt đó trước.",
+		"the form's day doesn't fit the disaster; check the day, and first report a disaster that is new")
 	errTwoDisasters = node.Errorf(node.Conflict, "Phiếu này có thể thuộc đợt thiên tai khác. Hãy xem lại ngày.",
 		"the form may belong to another disaster; check the day")
 )
