@@ -10570,7 +10570,7 @@ export interface components {
 			status: "present" | "died" | "left" | "unlisted" | "casualty";
 			/** Format: int64 */
 			version: number;
-			warnings?: ("ticked_twice" | "changed_apart" | "late" | "paid_removed" | "paid_differs" | "all_taken_back" | "died" | "left" | "unlisted" | "casualty" | "nobody" | "fewer" | "nothing" | "twice" | "stored_twice")[] | null;
+			warnings?: ("ticked_twice" | "changed_apart" | "back_apart" | "late" | "paid_removed" | "paid_differs" | "all_taken_back" | "died" | "left" | "unlisted" | "casualty" | "nobody" | "fewer" | "nothing" | "twice" | "stored_twice")[] | null;
 		};
 		HandoutSaved: {
 			/** @description Of the hand-out. After the action sheet, of the record that takes a hamlet's files. */
