@@ -20,7 +20,7 @@ const item: Item = {
 test('her day marks a clash, and opens the meeting', async () => {
   await draw(<HerDay items={[{ ...item, clash: true }]} />)
   expect(screen.getByText('trùng giờ')).toBeTruthy()
-  expect(screen.getByRole('link', { name: /Hòa giải/ }).getAttribute('href')).toContain('/c/meetings/m1')
+  expect(screen.getByRole('link', { name: /Hòa giải/ }).getAttribute('href')).toBe('/c/meetings/r/m1')
 })
 
 test('an item that she unticks is stored as private, and nothing is copied before that is saved', async () => {
