@@ -8,7 +8,7 @@ import type { Schemas } from '../../../base/api/calls'
 import type { SignedIn } from '../../../base/api/types'
 import { showDate } from '../../../base/format/time'
 import { useWords } from '../../../base/i18n'
-import { RefoundBySheet } from '../../../peers/joining/refound/RefoundBySheet'
+import { lazyComponent } from '../../../base/loading'
 import { Entrance, useWhose, wideButton } from '../../accounts/signin/Entrance'
 import entrance from '../../accounts/signin/signin.module.css'
 import type { Refusal } from '../../accounts/signin/SignInPage'
@@ -20,6 +20,8 @@ import { Digits, DigitsInput } from './Sheet'
 import { protectionCalls } from './calls'
 import { signInTexts } from '../../accounts/signin/texts'
 import { protectionFirstTexts } from './texts.first'
+
+const RefoundBySheet = lazyComponent(() => import('../../../peers/joining/refound/RefoundBySheet'), 'RefoundBySheet')
 
 const lookMs = 5_000
 const openingMs = 200

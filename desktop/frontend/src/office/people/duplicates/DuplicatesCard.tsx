@@ -5,13 +5,15 @@ import { Link } from '../../../base/ui/router'
 import { FindingsCard, type FindingRow } from '../benefits/FindingsCard'
 import { useWords } from '../../../base/i18n'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
-import { CompareDialog } from './CompareDialog'
+import { lazyComponent } from '../../../base/loading'
 import css from './duplicates.module.css'
 import { about, partsOf, useDuplicateRights, useDuplicates } from './queries'
 import type { DuplicatePair } from './calls'
 import { householdsPaths } from '../households/paths'
 import { duplicatesPaths } from './paths'
 import { duplicatesTexts } from './texts'
+
+const CompareDialog = lazyComponent(() => import('./CompareDialog'), 'CompareDialog', { quiet: true })
 
 type Props = {
   /** The code of the hamlet to show, which is empty for people without one. Null shows the whole commune. */

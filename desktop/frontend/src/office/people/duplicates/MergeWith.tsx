@@ -9,9 +9,11 @@ import { accentsFirst } from '../../../base/format/fold'
 import { useWords } from '../../../base/i18n'
 import { Dialog } from '../../../base/ui/Dialog'
 import { Finder } from '../../../base/ui/Finder'
-import { CompareDialog } from './CompareDialog'
+import { lazyComponent } from '../../../base/loading'
 import { receptionCalls } from '../../dossiers/reception/calls'
 import { duplicatesTexts } from './texts'
+
+const CompareDialog = lazyComponent(() => import('./CompareDialog'), 'CompareDialog', { quiet: true })
 
 type Found = { ref: string; name: string; facts: string[] }
 

@@ -5,7 +5,7 @@ import { lazyComponent } from '../../../base/loading'
 import { benefitsFirstTexts } from '../benefits/texts.first'
 import type { Source } from './calls'
 
-const MakeDialog = lazyComponent(() => import('./MakeDialog'), 'MakeDialog')
+const MakeDialog = lazyComponent(() => import('./MakeDialog'), 'MakeDialog', { quiet: true })
 
 export function MakeButton(source: Source) {
   const { t } = useWords(benefitsFirstTexts)
