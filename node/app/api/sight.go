@@ -73,7 +73,8 @@ type nodeStatus interface {
 func (s *server) filterEngine() {
 	s.Unfiltered, s.status, s.Config.Engine = s.Config.Engine, s.Config.Engine, nil
 	cfg := visible.Config{
-		Unfiltered: withDerived{s.Unfiltered, s.listing()}, Pack: s.Pack, Viewer: s.viewer, Limits: limitsOf, Need: need,
+		Unfiltered: s.Unfiltered, Search: s.listing().Search,
+		Pack: s.Pack, Viewer: s.viewer, Limits: limitsOf, Need: need,
 		BeyondToken: beyondToken, ResolveCode: s.resolveCode, CheckSave: s.checkSave,
 		HasCaller: func(ctx context.Context) bool { return sessionOf(ctx) != nil },
 
@@ -87,16 +88,6 @@ func (s *server) filterEngine() {
 
 func (s *server) listing() listing.Searcher {
 	return listing.Searcher{Index: s.Unfiltered, Pack: s.Pack, Roll: s.Roll}
-}
-
-// withDerived lets every list, print and export be filtered and sorted by derived fields.
-type withDerived struct {
-	visible.Source
-	listing listing.Searcher
-}
-
-func (w withDerived) Search(ctx context.Context, q engine.Query) (engine.Page, error) {
-	return w.listing.Search(ctx, q)
 }
 
 // checkSave refuses changes to what is frozen, and to fees unless the caller may change them.

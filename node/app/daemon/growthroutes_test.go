@@ -139,7 +139,7 @@ var growthParameters = map[string][]string{
 	"documents/{id}": {"<documents>", "<sent>"}, "incoming/{id}": {"<documents>"}, "outgoing/{id}": {"<outgoing>"},
 	"machines/{id}": {"<machine>"}, "asks/{id}": {"<ask>"}, "days/{id}": {"<day>"},
 	"definitions/{id}": {"tinh_sua_nha"}, "files/{digest}": {"<digest>"}, "templates/{template}": {stock.Declaration},
-	"texts/{id}": {"<law>"}, "hamlet-forms/{id}": {"<form>"},
+	"texts/{id}": {"<law>"}, "hamlet-forms/{id}": {"<form>"}, "handouts/{id}": {"<handout>"},
 }
 
 // Without -growth.full, these stand for all registers and figures.

@@ -361,6 +361,9 @@ func (o *agedOffice) addPresent() {
 	})
 	office.do("PUT", "scoring", object{"choices": object{"officer:dia-chinh": "officer", "tasks": "A"}})
 	note := func(name string, answer object) { o.names[name] = fmt.Sprint(answer["id"]) }
+	note("handout", office.do("POST", "handouts", object{
+		"key": "gifts of Tết", "title": "Quà Tết", "from": "households", "money": "600000",
+	}))
 	note("directive", o.province.do("POST", "directives", object{
 		"text": "Giải quyết hồ sơ quá hạn", "owner": "Chủ tịch", "deadline": "2049-07-30",
 		"units": []string{officeRequest().Commune}, "aims": []object{{"figure": "dossiers.punctual", "target": 95}},

@@ -35,7 +35,7 @@ func (r *Records) Search(ctx context.Context, q engine.Query) (page engine.Page,
 		return page, err
 	}
 	q.Viewer = r.cfg.Viewer(ctx)
-	page, err = r.cfg.Unfiltered.Search(ctx, q)
+	page, err = r.cfg.Search(ctx, q)
 	r.cfg.Saw(ctx, true, page.Items...)
 	return page, err
 }

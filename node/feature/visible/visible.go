@@ -42,6 +42,8 @@ type Source interface {
 type Config struct {
 	Unfiltered Source
 	Pack       func() *schema.Pack
+	// Search, unless nil, answers in place of Unfiltered, whose index lacks the fields that are derived.
+	Search func(context.Context, engine.Query) (engine.Page, error)
 
 	// HasCaller reports whether a context is that of an officer's or a program's request. Any other is refused.
 	HasCaller func(context.Context) bool
@@ -72,4 +74,9 @@ type Records struct {
 }
 
 // New returns the filter for all requests of a node.
-func New(cfg Config) *Records { return &Records{cfg} }
+func New(cfg Config) *Records {
+	if cfg.Search == nil {
+		cfg.Search = func(ctx context.Context, q engine.Query) (engine.Page, error) { return cfg.Unfiltered.Search(ctx, q) }
+	}
+	return &Records{cfg}
+}

@@ -17,19 +17,24 @@ func handouts() *subject {
 		}
 	}
 	change := act("change", func(u *user, body object) { body["money"] = fmt.Sprint(700_000 + 100_000*u.side) })
+	create := func(u *user, key string) answer {
+		return u.post("handouts", object{
+			"key": key + " " + u.id("home"), "title": u.word, "from": "households", "only": []string{u.id("home")},
+			"money": "600000",
+		})
+	}
+	another := func(u *user) { create(u, fmt.Sprint("another ", u.side)) }
 	return &subject{
 		name: "handouts", reuse: 40,
 		begin: func(u *user) {
 			u.create("home", "households", object{"ChuHo": "Lò Văn " + u.word})
 			u.create("head", "residents", object{"HoTen": "Lò Văn " + u.word, "Ho": u.id("home"), "QuanHe": "Chủ hộ"})
-			u.notes["handout"] = u.post("handouts", object{
-				"key": "handout " + u.id("home"), "title": u.word, "from": "households", "only": []string{u.id("home")},
-				"money": "600000",
-			}).text("id")
+			u.notes["handout"] = create(u, "first").text("id")
 		},
-		actions: []action{does("pay", act("pay", nil)), does("change", change)},
+		actions: []action{does("pay", act("pay", nil)), does("change", change), does("make another", another)},
 		show: func(u *user, v view) {
 			u.showRows(v, "row", []answer{row(u)}, "due.money", "low.money", "high.money", "warnings")
+			u.show(v, "hand-outs", len(u.get("handouts").having("items", u.word)))
 		},
 		asks: func(u *user) []question {
 			choices := map[string][]func(*user){

@@ -56,7 +56,10 @@ func (d *Dangers) withHouseholds(ctx context.Context, stored index) (index, erro
 	d.stored = stored.rows
 	key := fmt.Sprintf("%d %p", memo.Revision(d.Unfiltered, notedFrom...), stored.pack)
 	return d.noted.Get(key, func() (index, error) {
-		c, _ := stored.pack.Collection(damages.Collection)
+		c, isRead := stored.pack.Collection(damages.Collection)
+		if !isRead { // A hub holds the households only as a safe copy.
+			return stored, nil
+		}
 		register, err := damages.Open(ctx, d.Unfiltered, c, d.Scope)
 		if err != nil {
 			return stored, err
