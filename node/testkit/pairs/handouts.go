@@ -9,7 +9,10 @@ func handouts() *subject {
 	act := func(action string, more func(*user, object)) func(*user) {
 		return func(u *user) {
 			r := row(u)
-			body := object{"action": action, "reason": "Theo danh sách", "rows": object{r.text("id"): r.at("version").value}}
+			body := object{"action": action, "rows": object{r.text("id"): r.at("version").value}}
+			if action == "change" { // It needs one once paying has begun.
+				body["reason"] = "Theo danh sách"
+			}
 			if more != nil {
 				more(u, body)
 			}
