@@ -100,7 +100,7 @@ func TestStalledRequestsBehindAProxyCutOffNoOtherHamlet(t *testing.T) {
 	for name, flood := range map[string]func(i int) (address, slip string){
 		"a stranger at the phone's address": func(int) (string, string) { return "192.0.2.1", "" },
 		"another slip at that address":      func(int) (string, string) { return "192.0.2.1", "stolen" },
-		"strangers at many addresses":       func(i int) (string, string) { return fmt.Sprintf("10.0.%d.%d", i/256, i%256), "" },
+		"scattered strangers":               func(i int) (string, string) { return fmt.Sprintf("10.0.%d.%d", i/256, i%256), "" },
 	} {
 		all := newConnections(maxConnections)
 		site := NewHandler([]Mount{{Path: "/", Handler: http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {

@@ -62,7 +62,8 @@ func TestDamageFormAsksOnlyWhatAHamletKnows(t *testing.T) {
 	if got := fieldNames(form); !slices.Equal(got, want) {
 		t.Fatalf("the fields are %v, want %v", got, want)
 	}
-	if day := (Field{Name: "Ngay", Label: "Ngày xảy ra", Type: "date", Required: true}); !reflect.DeepEqual(form.Fields[1], day) {
+	day := Field{Name: "Ngay", Label: "Ngày xảy ra", Type: "date", Required: true}
+	if !reflect.DeepEqual(form.Fields[1], day) {
 		t.Errorf("the day is asked as %+v", form.Fields[1])
 	}
 	missing := Field{

@@ -49,7 +49,9 @@ type ScheduleItem struct {
 }
 
 // read returns the items of the days from first to last, in the order of their hours.
-func read(ctx context.Context, records *visible.Records, pack *schema.Pack, first, last string) ([]ScheduleItem, error) {
+func read(
+	ctx context.Context, records *visible.Records, pack *schema.Pack, first, last string,
+) ([]ScheduleItem, error) {
 	items, people := []ScheduleItem{}, pack.CodeLists["CanBo"]
 	query := engine.Query{Collection: Collection, Limit: engine.MaxPage, Filters: []engine.Filter{
 		{Field: dayField.Name(), Op: engine.From, Value: first}, {Field: dayField.Name(), Op: engine.To, Value: last},

@@ -38,7 +38,8 @@ type todayAnswer struct {
 	Total  int                           `json:"total" doc:"Of the list that tasks begin."`
 
 	ShortSources []portallists.ShortSource `json:"short_sources,omitempty" doc:"Their lists are over a week old."`
-	Day          []schedule.ScheduleItem   `json:"day,omitempty" doc:"For a leader: today's meetings that she chairs or attends."`
+
+	Day []schedule.ScheduleItem `json:"day,omitempty" doc:"For a leader: today's meetings that she chairs or attends."`
 }
 
 type heap struct {

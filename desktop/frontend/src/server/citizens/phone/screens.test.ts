@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { openPhone } from './fixture'
 
-it('names the returned forms, opens one, and saves its correction without touching the history at each key', async () => {
+it('names the returned forms, opens one, and saves its correction with no history entry for each key', async () => {
   const { save, send, province, store, database } = await openPhone()
   await save({ ChuHo: 'An' })
   await save({ ChuHo: 'Bình' })
