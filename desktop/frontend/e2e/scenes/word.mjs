@@ -11,7 +11,7 @@ const sheets = (page) => page.frameLocator('[data-word-sheets] iframe')
 
 async function outAndBack({ box: { page, base } }) {
   await page.goto(`${base}/c/meetings`)
-  await page.locator('main tbody a').first().click()
+  await page.locator('main tbody a', { hasText: 'Giao ban' }).first().click() // The planned ones have no number.
   await press(page, 'Xuất Word')
   await sheets(page).getByText('BIÊN BẢN', { exact: true }).waitFor()
   const [saved] = await Promise.all([page.waitForEvent('download'), press(page, 'Tải tệp Word')])
