@@ -88,7 +88,7 @@ func tableOf[T any](from *engine.Engine, key string, keep func(engine.Placed) (T
 type index struct {
 	pack *schema.Pack
 	rows map[crdt.RecordID]row
-	// replaced has the forms that a correction names, directly or not, unless that was returned. The value says whether
+	// replaced has the forms that a correction names, directly or not, unless that was returned. The value is true if
 	// such a correction is entered.
 	replaced map[crdt.RecordID]bool
 	parents  map[crdt.RecordID]crdt.RecordID

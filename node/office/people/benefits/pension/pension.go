@@ -85,8 +85,11 @@ func (r Rule) Reaches(born Birth, age int) string {
 func (r Rule) AgeOn(born Birth, day string) int {
 	year, birthday := born.Year, r.YearOnly
 	if text, rest, isDay := strings.Cut(born.Day, "-"); isDay {
-		year, _ = strconv.Atoi(text) // 0 if it is malformed
-		birthday = rest
+		ofDay, err := strconv.Atoi(text)
+		if err != nil {
+			return -1
+		}
+		year, birthday = ofDay, rest
 	}
 	text, today, _ := strings.Cut(day, "-")
 	thisYear, err := strconv.Atoi(text)
