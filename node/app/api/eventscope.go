@@ -22,7 +22,8 @@ type changeScope struct {
 // bookkeeping are the registers that a pack files under the settings, but that are written along with daily work and
 // set nothing. A change in any other register there may be one of rights or rules.
 var bookkeeping = []string{
-	"access", "acts", "benefit_counts", "hamlet_forms", "lookup_codes", "number_counts", "report_answers",
+	"access", "acts", "benefit_counts", "hamlet_forms", "hamlet_openings", "lookup_codes", "number_counts",
+	"report_answers",
 }
 
 // changeMark is the node's state at an event.

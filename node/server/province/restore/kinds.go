@@ -78,6 +78,8 @@ var kinds = map[string]kind{
 	"lookup_address":     {title: []string{"DiaChi"}, key: keyOf("DiaChi")},
 
 	"hamlet_forms":               {noDecision: true},
+	"hamlet_answers":             {noDecision: true},
+	"hamlet_openings":            {noDecision: true},
 	"report_acknowledgements":    {noDecision: true},
 	"report_approvals":           {noDecision: true},
 	"disaster_consents":          {noDecision: true},
