@@ -140,6 +140,7 @@ var growthParameters = map[string][]string{
 	"machines/{id}": {"<machine>"}, "asks/{id}": {"<ask>"}, "days/{id}": {"<day>"},
 	"definitions/{id}": {"tinh_sua_nha"}, "files/{digest}": {"<digest>"}, "templates/{template}": {stock.Declaration},
 	"texts/{id}": {"<law>"}, "hamlet-forms/{id}": {"<form>"}, "handouts/{id}": {"<handout>"},
+	"hamlet-questions/{id}": {"<question>"},
 }
 
 // Without -growth.full, these stand for all registers and figures.

@@ -364,6 +364,10 @@ func (o *agedOffice) addPresent() {
 	note("handout", office.do("POST", "handouts", object{
 		"key": "gifts of Tết", "title": "Quà Tết", "from": "households", "money": "600000",
 	}))
+	note("question", office.do("POST", "hamlet-questions", object{
+		"title": "Gia súc chết rét", "due_ms": o.now().Add(time.Hour).UnixMilli(), "hamlets": []string{"Thôn Thượng"},
+		"questions": []object{{"label": "Trâu chết", "kind": "number"}},
+	}))
 	note("directive", o.province.do("POST", "directives", object{
 		"text": "Giải quyết hồ sơ quá hạn", "owner": "Chủ tịch", "deadline": "2049-07-30",
 		"units": []string{officeRequest().Commune}, "aims": []object{{"figure": "dossiers.punctual", "target": 95}},

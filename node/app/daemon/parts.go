@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/dossiers/submit"
 	"github.com/vungxa/vungxa/node/office/exports"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/office/people/hamletquestions"
 	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/office/registers/books"
 	"github.com/vungxa/vungxa/node/office/registers/dedupe"
@@ -144,6 +145,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office|province, d.newMergers),
 		part.Wired(office|province, d.newDispatch),
 		part.Wired(office, d.newHamletForms).If(d.packHas(hamletforms.Collection)),
+		part.Plain(office, hamletquestions.New).If(d.packHas(hamletquestions.Collection)),
 		part.Wired(office|province, d.newHamletDangers).If(d.packHas(hamletforms.Collection)),
 		part.Wired(office, d.newResidents).If(keepsHouseholds),
 		part.Wired(office|province, d.newSignatures),

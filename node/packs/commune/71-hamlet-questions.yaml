@@ -11,13 +11,12 @@ collections:
     sort: {field: HoiLuc, desc: true}
     privacy:
       personal: [TieuDe, NoiDung, LoiHoi]
-      mentions: [TieuDe, NoiDung, LoiHoi]
       not_personal: [CacThon, CauHoi, CanBo, BaoCao, DaBiet]
       disclosed: [HoiLuc]
     fields:
       - {id: 1, name: TieuDe, label: {vi: Tiêu đề, en: Title}, type: text, max: 100}
       - {id: 2, name: NoiDung, label: {vi: Nội dung, en: Text}, type: multiline, max: 1000}
-      - {id: 3, name: Han, label: {vi: Hạn trả lời, en: Deadline}, type: datetime}
+      - {id: 3, name: Han, label: {vi: Hạn trả lời, en: Deadline}, type: datetime, sortable: true}
       # A hamlet's code on each line. A list would hold too few.
       - {id: 4, name: CacThon, label: {vi: Các thôn, en: Hamlets}, type: multiline, max: 8000}
       # Each item is a question in JSON, without its label. LoiHoi has the labels, in the same order.
@@ -28,8 +27,8 @@ collections:
       - {id: 9, name: BaoCao, label: {vi: Cho báo cáo, en: For the report}, type: text, max: 200, filter: true}
       - {id: 10, name: DaDong, label: {vi: Đã đóng, en: Closed}, type: bool, policy: max, filter: true}
       - {id: 11, name: DaThuHoi, label: {vi: Đã thu hồi, en: Withdrawn}, type: bool, policy: max}
-      # Each item has the IDs of some answers that a closing machine had, with spaces between them.
-      - {id: 12, name: DaBiet, label: {vi: Đã biết lúc đóng, en: Known at the closing}, type: list, kind: set, max: 8000}
+      # Each item has the first halves of the IDs of some answers that a closing machine had.
+      - {id: 12, name: DaBiet, label: {vi: Đã biết lúc đóng, en: Known at the closing}, type: list, kind: set, max: 256}
     sections:
       - label: {vi: Hỏi các thôn, en: Request}
         fields: [TieuDe, NoiDung, Han, CacThon, CauHoi, LoiHoi, HoiLuc, CanBo, BaoCao, DaDong, DaThuHoi, DaBiet]
@@ -58,7 +57,7 @@ collections:
     title: Thon
     columns: [Thon, NhanLuc]
     sort: {field: NhanLuc, desc: true}
-    privacy: {personal: [LoiDap], mentions: [LoiDap], not_personal: [YeuCau, GiaTri, ThayCho, MaQR], disclosed: [NhanLuc]}
+    privacy: {personal: [LoiDap], not_personal: [YeuCau, GiaTri, ThayCho, MaQR], disclosed: [NhanLuc]}
     fields:
       - {id: 1, name: YeuCau, label: {vi: Lần hỏi, en: Request}, type: text, max: 64, filter: true}
       - {id: 2, name: Thon, label: {vi: "Thôn, tổ dân phố", en: Hamlet}, type: code, list: Thon}
@@ -81,7 +80,7 @@ collections:
     title: Thon
     columns: [Thon, NhanLuc]
     sort: {field: NhanLuc, desc: true}
-    privacy: {personal: [LoiDap], mentions: [LoiDap], not_personal: [YeuCau, GiaTri, ThayCho, CanBo], disclosed: [NhanLuc]}
+    privacy: {personal: [LoiDap], not_personal: [YeuCau, GiaTri, ThayCho, CanBo], disclosed: [NhanLuc]}
     fields:
       - {id: 1, name: YeuCau, label: {vi: Lần hỏi, en: Request}, type: text, max: 64, filter: true}
       - {id: 2, name: Thon, label: {vi: "Thôn, tổ dân phố", en: Hamlet}, type: code, list: Thon}
@@ -90,5 +89,6 @@ collections:
       - {id: 5, name: ThayCho, label: {vi: Thay cho, en: Replaces}, type: list, max: 8000}
       - {id: 6, name: NhanLuc, label: {vi: Nhận lúc, en: Received}, type: datetime, policy: min, sortable: true}
       - {id: 7, name: CanBo, label: {vi: Cán bộ, en: Officer}, type: text}
+      - {id: 8, name: DaHuy, label: {vi: Đã hủy, en: Taken back}, type: bool, policy: max}
     sections:
-      - {label: {vi: Trả lời, en: Answer}, fields: [YeuCau, Thon, GiaTri, LoiDap, ThayCho, NhanLuc, CanBo]}
+      - {label: {vi: Trả lời, en: Answer}, fields: [YeuCau, Thon, GiaTri, LoiDap, ThayCho, NhanLuc, CanBo, DaHuy]}

@@ -59,3 +59,49 @@ func hamletForm(form, register, question string, correction object) *subject {
 		},
 	}
 }
+
+// hamletRequest is a question to one hamlet, whose answers officers type in.
+func hamletRequest() *subject {
+	address := func(u *user) string { return "hamlet-questions/" + u.notes["request"] }
+	row := func(u *user) answer { return u.get(address(u)).at("rows.0") }
+	ask := func(u *user) answer {
+		return u.post("hamlet-questions", object{
+			"title": u.word, "due_ms": u.Now().AddDate(0, 0, 9).UnixMilli(), "hamlets": []string{"Bản " + u.word},
+			"questions": []object{{"label": "Trâu chết", "kind": "number"}},
+		})
+	}
+	typeIn := func(u *user, number int) {
+		r, seen := row(u), []string{}
+		for _, list := range []string{"answers", "replaced"} {
+			for i := 0; r.text(fmt.Sprint(list, ".", i, ".id")) != ""; i++ {
+				seen = append(seen, r.text(fmt.Sprint(list, ".", i, ".id")))
+			}
+		}
+		u.post(address(u)+"/answers", object{
+			"hamlet": r.text("hamlet"), "values": object{"1": fmt.Sprint(number)}, "seen": seen,
+		})
+	}
+	settle := func(number int) func(*user) { return func(u *user) { typeIn(u, number) } }
+	return &subject{
+		name: "hamlet-request", reuse: 20,
+		begin: func(u *user) {
+			u.create("hamlet", "hamlets", object{"Ten": "Bản " + u.word})
+			u.notes["request"] = ask(u).text("id")
+		},
+		actions: []action{
+			does("answer", func(u *user) { typeIn(u, 5+u.side) }), does("answer-alike", settle(5)),
+			does("close", func(u *user) { u.post(address(u), object{"action": "close"}) }),
+			does("ask-again", func(u *user) { ask(u) }),
+		},
+		show: func(u *user, v view) {
+			u.showRows(v, "grid", []answer{u.get(address(u))},
+				"request.closed", "answered", "totals.0.sum", "totals.0.hamlets", "rows.0.answers.0.late")
+		},
+		asks: func(u *user) []question {
+			if row(u).at("cells.0.differs").value == true {
+				return []question{{"answers differ", u.word, []func(*user){settle(5), settle(6)}}}
+			}
+			return nil
+		},
+	}
+}

@@ -16,7 +16,7 @@ func officeSubjects() []*subject {
 		reception(), counter(), imports(), batches(), papers(), disasterReport(), monthlyReport(),
 		directive("directives", "TuChiDao"), directive("province_directives", "TuChiDaoTinh"), asks(), scores(),
 		hamletForm("damage", "damages", "ChuHo", object{"Nha": "3"}),
-		hamletForm("danger", "petitions", "MoTa", object{"LinhVuc": "roads"}),
+		hamletForm("danger", "petitions", "MoTa", object{"LinhVuc": "roads"}), hamletRequest(),
 	}
 }
 

@@ -48,6 +48,7 @@ var (
 	duplicateWords  = node.Text{VI: "Người bị ghi hai lần", EN: "People recorded twice"}
 	erasureWords    = node.Text{VI: "Xóa dữ liệu cá nhân", EN: "Erasing personal data"}
 	hamletFormWords = node.Text{VI: "Phiếu từ thôn", EN: "Forms from hamlets"}
+	hamletGridWords = node.Text{VI: "Hỏi các thôn", EN: "Questions to hamlets"}
 	misdatedWords   = node.Text{VI: "Hồ sơ có thể sai ngày", EN: "Records that may be misdated"}
 	reportWords     = node.Text{VI: "Báo cáo", EN: "A report"}
 	scoreWords      = node.Text{VI: "Kết quả công việc", EN: "Work scores"}
@@ -66,6 +67,7 @@ var operationWords = map[string]node.Text{
 	"duplicates": duplicateWords, "compare-duplicates": duplicateWords, "duplicate-decisions": duplicateWords,
 	"merged-residents": duplicateWords, "erasure-plan": erasureWords, "erasure-search": erasureWords,
 	"search-hamlet-forms": hamletFormWords, "hamlet-form": hamletFormWords, "hamlet-form-photo": hamletFormWords,
+	"hamlet-requests": hamletGridWords, "hamlet-grid": hamletGridWords,
 	"misdated-records": misdatedWords, "dates-waiting": misdatedWords,
 	"report": reportWords, "report-rows": reportWords, "report-total": reportWords, "report-workbook": reportWords,
 	"centre-notice": reportWords, "books-due": yearEndWords, "year-end": yearEndWords,

@@ -81,7 +81,7 @@ func (s *Service) slipRoutes() []route.Route {
 	return route.Group(route.TagDocuments, route.Office,
 		route.New(route.Get("/hamlet-slips", schema.Write, "hamlet-slips",
 			"The hamlets' QR slips, and the forms that they can offer.").With(impersonal),
-			func(ctx context.Context, _ route.Caller, _ *struct{}) (HamletSlips, error) { return s.listSlips(ctx) }),
+			func(ctx context.Context, _ route.Caller, _ *struct{}) (HamletSlips, error) { return s.ListSlips(ctx) }),
 		route.New(route.Post("/hamlet-slips", schema.Write, "create-hamlet-slip",
 			"Make a QR slip for a hamlet. Its secret is answered only now.").With(impersonal),
 			func(ctx context.Context, caller route.Caller, in *struct{ Body SlipRequest }) (NewSlip, error) {
@@ -93,7 +93,7 @@ func (s *Service) slipRoutes() []route.Route {
 				if err := s.changeSlip(ctx, caller.Officer.Name, in.ID, in.Body.Forms); err != nil {
 					return HamletSlips{}, err
 				}
-				return s.listSlips(ctx)
+				return s.ListSlips(ctx)
 			}),
 		route.New(route.Delete("/hamlet-slips/{id}", schema.Write, "withdraw-hamlet-slip",
 			"Withdraw a slip for good.").With(impersonal),
@@ -101,7 +101,7 @@ func (s *Service) slipRoutes() []route.Route {
 				if err := s.withdrawSlip(ctx, caller.Officer.Name, in.ID); err != nil {
 					return HamletSlips{}, err
 				}
-				return s.listSlips(ctx)
+				return s.ListSlips(ctx)
 			}),
 	)
 }
@@ -112,7 +112,8 @@ func slipKey(secret string) string {
 	return hex.EncodeToString(hash[:])
 }
 
-func (s *Service) listSlips(ctx context.Context) (HamletSlips, error) {
+// ListSlips returns the slips that work, or will once the province has them.
+func (s *Service) ListSlips(ctx context.Context) (HamletSlips, error) {
 	address, err := s.PhoneAddress(s.Unfiltered)
 	if err != nil {
 		return HamletSlips{}, err

@@ -46,7 +46,7 @@ func (m *machine) printSlip(replaces string) NewSlip {
 	return slip
 }
 
-func (m *machine) listedSlips() []HamletSlip { return testkit.Must(m.listSlips(m.t.Context())).Slips }
+func (m *machine) listedSlips() []HamletSlip { return testkit.Must(m.ListSlips(m.t.Context())).Slips }
 
 func (m *machine) auditSentences() (sentences []string) {
 	for _, event := range testkit.Must((&audit.Log{Engine: m.Unfiltered}).List()) {
@@ -171,7 +171,7 @@ func TestAnUnprotectedMachineOffersNoFormForHouseholds(t *testing.T) {
 	if err := n.box.changeSlip(t.Context(), "Hoa", earlier.ID, both[1:]); err != nil {
 		t.Errorf("keeping the form on an earlier slip gives %v", err)
 	}
-	for _, form := range testkit.Must(n.box.listSlips(t.Context())).Forms {
+	for _, form := range testkit.Must(n.box.ListSlips(t.Context())).Forms {
 		if form.NeedsProtection != (form.ID == DamageForm) {
 			t.Errorf("the list has %+v", form)
 		}
@@ -183,7 +183,7 @@ func TestSlipsCanOnlyBeWithdrawnWhilePhonesAreOff(t *testing.T) {
 	id := n.box.printSlip("").ID
 	n.announcePhones(false)
 	_, err := n.box.CreateSlip(t.Context(), "Hoa", SlipRequest{Hamlet: naPong, Forms: []string{DangerForm}})
-	if node.CodeOf(err) != node.Conflict || testkit.Must(n.box.listSlips(t.Context())).PhonesOn {
+	if node.CodeOf(err) != node.Conflict || testkit.Must(n.box.ListSlips(t.Context())).PhonesOn {
 		t.Errorf("printing gives %v, or the list says that phones are on", err)
 	}
 	testkit.Check(t, n.box.withdrawSlip(t.Context(), "Hoa", id))

@@ -19,8 +19,8 @@ import (
 // HamletGrid is a request with all that its hamlets have answered. The page, Excel, paper and reports all read it.
 type HamletGrid struct {
 	Request  HamletRequest `json:"request"`
-	Rows     []HamletRow   `json:"rows" doc:"One for each hamlet that was asked."`
-	Totals   []HamletTotal `json:"totals" doc:"One for each question."`
+	Rows     []HamletRow   `json:"rows" nullable:"false" doc:"One for each hamlet that was asked."`
+	Totals   []HamletTotal `json:"totals" nullable:"false" doc:"One for each question."`
 	Answered int           `json:"answered" doc:"How many hamlets have answered."`
 }
 
@@ -28,10 +28,14 @@ type HamletGrid struct {
 type HamletRow struct {
 	Hamlet   string         `json:"hamlet" doc:"Its code."`
 	Name     string         `json:"name"`
-	Cells    []HamletCell   `json:"cells" doc:"One for each question."`
-	Answers  []HamletAnswer `json:"answers" doc:"Those that nothing replaces, oldest first. None: it is silent."`
-	Replaced []HamletAnswer `json:"replaced" doc:"Oldest first."`
+	Cells    []HamletCell   `json:"cells" nullable:"false" doc:"One for each question."`
+	Answers  []HamletAnswer `json:"answers" nullable:"false" doc:"Those that nothing replaces, oldest first. None: it is silent."`
+	Replaced []HamletAnswer `json:"replaced" nullable:"false" doc:"Oldest first."`
 	OpenedMS int64          `json:"opened_ms,omitempty" doc:"When its head first opened the request."`
+
+	// Only the page's own route fills these in.
+	Telephone string `json:"telephone,omitempty"`
+	Obstacle  string `json:"obstacle,omitempty" enum:"no_phones,old_province,no_slip,not_sent" doc:"Why no phone has it."`
 }
 
 // HamletCell is a hamlet's answer to one question.
@@ -100,8 +104,11 @@ func readGrid(records fields.Records, pack *schema.Pack, r HamletRequest) (Hamle
 			return HamletGrid{}, err
 		}
 		for _, record := range found {
+			if typed.TakenBack.Get(record.Values) {
+				continue
+			}
 			a := answerOf(record)
-			a.Officer, a.Late = typed.Officer.Get(record.Values), r.Closed && !slices.Contains(r.known, a.ID)
+			a.Officer, a.Late = typed.Officer.Get(record.Values), r.Closed && !slices.Contains(r.known, shortID(a.ID))
 			hamlet := r.hamletFor(changes, a.hamlet)
 			given[hamlet] = append(given[hamlet], a)
 		}

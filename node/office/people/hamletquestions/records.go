@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/places/succession"
@@ -46,7 +47,7 @@ var requests = fields.Declare[struct {
 	Report    fields.Text   `field:"BaoCao"`
 	Closed    fields.Flag   `field:"DaDong"` // false from the start, so that the index lists the open ones
 	Withdrawn fields.Flag   `field:"DaThuHoi"`
-	Known     fields.List   `field:"DaBiet"` // of [packIDs]
+	Known     fields.List   `field:"DaBiet"` // of [knownItems]
 }](Collection, keeper)
 
 var openings = fields.Declare[struct {
@@ -78,7 +79,8 @@ var answers = fields.Declare[struct {
 var typed = fields.Declare[struct {
 	fields.Collection
 	AnswerFields
-	Officer fields.Text `field:"CanBo"`
+	Officer   fields.Text `field:"CanBo"`
+	TakenBack fields.Flag `field:"DaHuy"` // It was a mistake, so it says nothing and replaces nothing.
 }]("hamlet_typed_answers", keeper)
 
 // The kinds of a question.
@@ -103,15 +105,15 @@ type HamletRequest struct {
 	Title     string           `json:"title"`
 	Text      string           `json:"text"`
 	DueMS     int64            `json:"due_ms,omitempty"`
-	Hamlets   []string         `json:"hamlets" doc:"Their codes on the day of asking."`
-	Questions []HamletQuestion `json:"questions"`
+	Hamlets   []string         `json:"hamlets" nullable:"false" doc:"Their codes on the day of asking."`
+	Questions []HamletQuestion `json:"questions" nullable:"false"`
 	AskedMS   int64            `json:"asked_ms"`
 	Officer   string           `json:"officer"`
 	Report    string           `json:"report,omitempty" doc:"The report that it was asked for. No phone gets it."`
 	Closed    bool             `json:"closed" doc:"A withdrawn request is closed too."`
 	Withdrawn bool             `json:"withdrawn"`
 
-	known []string // the IDs of the answers that a closing machine had
+	known []string // the short IDs of the answers that a closing machine had
 }
 
 // requestOf leaves out a question that can't be read, which this program never writes.
@@ -258,3 +260,18 @@ func packIDs(ids []string) (items []string) {
 }
 
 func unpackIDs(items []string) []string { return strings.Fields(strings.Join(items, " ")) }
+
+// shortID is the half of an answer's ID by which a closing names it, so that thousands fit in one save.
+func shortID(id string) string { return id[:len(id)/2] }
+
+// knownItems is like packIDs for the set of a closing, whose items are short.
+func knownItems(ids []string) (items []string) {
+	for i, id := range ids {
+		if i%(crdt.MaxElem/len(shortID(id)+" ")) == 0 {
+			items = append(items, shortID(id))
+		} else {
+			items[len(items)-1] += " " + shortID(id)
+		}
+	}
+	return items
+}

@@ -1,0 +1,182 @@
+package hamletquestions
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/base/text/collation"
+	"github.com/vungxa/vungxa/node/office/dossiers/slips/slipcode"
+	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/office/registers/workflow"
+	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
+	"github.com/vungxa/vungxa/node/records/schema"
+	"github.com/vungxa/vungxa/node/records/views/subset"
+)
+
+// Why a hamlet's phone can't have a request.
+const (
+	noPhones    = "no_phones" // There is no province, or it serves no phones.
+	oldProvince = "old_province"
+	noSlip      = "no_slip"
+	notSent     = "not_sent" // The province lacks the request, or the hamlet's slip.
+)
+
+const telephone fields.Text = "SoDienThoai" // in the register of hamlets
+
+// View returns a grid for the page: silent hamlets first, then those with differing answers, each by their names.
+func (s *Service) View(ctx context.Context, id string) (HamletGrid, error) {
+	pack := s.Pack()
+	grid, err := ReadGrid(s.Unfiltered, pack, id)
+	if err != nil {
+		return grid, err
+	}
+	obstacleOf, err := s.obstacles(ctx, grid.Request)
+	if err != nil {
+		return grid, err
+	}
+	c, _ := pack.Collection(pack.CodeLists[schema.HamletList].Records)
+	numbers := map[string]string{}
+	err = s.Unfiltered.EachPlaced(c.ID, func(hamlet engine.Placed) error {
+		numbers[workflow.ItemOf(c, hamlet.Values).Code] = telephone.Get(hamlet.Values)
+		return nil
+	})
+	for i, row := range grid.Rows {
+		grid.Rows[i].Telephone = cmp.Or(numbers[row.Hamlet], numbers[pack.Successors.Hamlets.Successor(row.Hamlet)])
+		grid.Rows[i].Obstacle = obstacleOf(row.Hamlet)
+	}
+	slices.SortStableFunc(grid.Rows, func(a, b HamletRow) int {
+		return cmp.Or(cmp.Compare(a.rank(), b.rank()), bytes.Compare(collation.NumericKey(a.Name), collation.NumericKey(b.Name)))
+	})
+	return grid, err
+}
+
+func (row HamletRow) differs() bool {
+	return slices.ContainsFunc(row.Cells, func(c HamletCell) bool { return c.Differs })
+}
+
+func (row HamletRow) rank() int {
+	switch {
+	case len(row.Answers) == 0 && row.OpenedMS == 0:
+		return 0
+	case len(row.Answers) == 0:
+		return 1
+	case row.differs():
+		return 2
+	}
+	return 3
+}
+
+// obstacles returns a function that says why a hamlet's phone can't have an open request, or "" if it can.
+func (s *Service) obstacles(ctx context.Context, r HamletRequest) (func(hamlet string) string, error) {
+	slips, err := (&hamletforms.Service{Env: s.Env, PhoneAddress: slipcode.PhoneAddress}).ListSlips(ctx)
+	if err != nil {
+		return nil, err
+	}
+	serving, err := slipcode.Addresses.Where(s.Unfiltered, func(a engine.Placed) bool {
+		return slipcode.Addresses.Questions.Get(a.Values)
+	})
+	if err != nil {
+		return nil, err
+	}
+	id, err := crdt.ParseRecordID(r.ID)
+	if err != nil {
+		return nil, err
+	}
+	stored, err := s.Unfiltered.Get(ctx, Collection, id)
+	works := map[string]bool{} // by the hamlets that have a slip
+	for _, slip := range slips.Slips {
+		if hamlet := r.hamletFor(s.Pack().Successors.Hamlets, slip.Hamlet); !slip.Withdrawn {
+			works[hamlet] = works[hamlet] || slip.AtProvince
+		}
+	}
+	return func(hamlet string) string {
+		switch atProvince, hasSlip := works[hamlet]; {
+		case !slips.PhonesOn:
+			return noPhones
+		case len(serving) == 0:
+			return oldProvince
+		case !hasSlip:
+			return noSlip
+		case !r.Closed && (!atProvince || stored.Tick < node.Province):
+			return notSent
+		}
+		return ""
+	}, err
+}
+
+// HamletRequestLine is a request in a list.
+type HamletRequestLine struct {
+	ID        string `json:"id"`
+	Title     string `json:"title"`
+	AskedMS   int64  `json:"asked_ms"`
+	DueMS     int64  `json:"due_ms,omitempty"`
+	Notice    bool   `json:"notice"`
+	Closed    bool   `json:"closed"`
+	Withdrawn bool   `json:"withdrawn"`
+	Hamlets   int    `json:"hamlets"`
+	Answered  int    `json:"answered"`
+	Differs   bool   `json:"differs" doc:"Some hamlet's answers differ."`
+}
+
+// HamletRequests is a part of the list of requests.
+type HamletRequests struct {
+	Items []HamletRequestLine `json:"items" nullable:"false"`
+	Next  string              `json:"next,omitempty" doc:"The cursor of the older ones."`
+}
+
+func lineOf(grid HamletGrid) HamletRequestLine {
+	r := grid.Request
+	return HamletRequestLine{
+		ID: r.ID, Title: r.Title, AskedMS: r.AskedMS, DueMS: r.DueMS, Notice: len(r.Questions) == 0, Closed: r.Closed,
+		Withdrawn: r.Withdrawn, Hamlets: len(grid.Rows), Answered: grid.Answered,
+		Differs: slices.ContainsFunc(grid.Rows, HamletRow.differs),
+	}
+}
+
+const perPage = 30
+
+// List returns the requests from a cursor on, the newest first.
+func (s *Service) List(ctx context.Context, cursor string) (HamletRequests, error) {
+	page, err := s.Unfiltered.Search(ctx, engine.Query{
+		Collection: Collection, SortField: requests.Asked.Name(), Desc: true, Limit: perPage, Cursor: cursor,
+	})
+	if err != nil {
+		return HamletRequests{}, err
+	}
+	list := HamletRequests{Items: []HamletRequestLine{}, Next: page.Next}
+	for _, v := range page.Items {
+		grid, err := readGrid(s.Unfiltered, s.Pack(), requestOf(engine.Placed{ID: v.ID, Values: v.Values}))
+		if err != nil {
+			return list, err
+		}
+		list.Items = append(list.Items, lineOf(grid))
+	}
+	return list, nil
+}
+
+// Waiting returns the open requests that are due within a day, or have differing answers. One that nobody closes is
+// left out a month after its deadline.
+func (s *Service) Waiting() (HamletRequests, error) {
+	const day = 24 * time.Hour
+	now := s.Now()
+	recent := subset.Dated{
+		Field: requests.Due.Name(), FromMS: now.Add(-30 * day).UnixMilli(), ToMS: now.AddDate(10, 0, 0).UnixMilli(),
+	}
+	candidates := fields.Candidates{Of: s.Unfiltered, Subsets: []subset.Subset{recent}}
+	grids, err := gridsOf(candidates, s.Unfiltered, s.Pack(), func(r HamletRequest) bool {
+		return !r.Closed && r.DueMS >= recent.FromMS
+	})
+	list := HamletRequests{Items: []HamletRequestLine{}}
+	for _, grid := range grids {
+		if line := lineOf(grid); line.Differs || line.DueMS <= now.Add(day).UnixMilli() {
+			list.Items = append(list.Items, line)
+		}
+	}
+	return list, err
+}
