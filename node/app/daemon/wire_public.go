@@ -47,7 +47,8 @@ func (d *Daemon) phoneSite(finder *lookup.Finder) phone.Site {
 				return err
 			},
 		},
-		Office: finder.OfficeOf, Now: d.opts.Now, Log: d.opts.Log, Practice: d.self.Config.IsPractice(),
+		Office: finder.OfficeOf, News: finder.NewsOf, Now: d.opts.Now, Log: d.opts.Log,
+		Practice: d.self.Config.IsPractice(),
 	}
 }
 

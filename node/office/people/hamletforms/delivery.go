@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/storage/attach"
 	"github.com/vungxa/vungxa/node/storage/store"
@@ -62,7 +63,7 @@ type Sender struct {
 // Sender finds the slip that has a secret in a commune.
 func (in *Intake) Sender(commune, secret string) (Sender, error) {
 	scope, key := downlink.ScopeOf(commune), slipKey(secret)
-	slip, err := in.find(slips.Name(), slips.IDOf(scope, key))
+	slip, err := in.Find(slips.Name(), slips.IDOf(scope, key))
 	switch {
 	case err != nil:
 		return Sender{}, err
@@ -74,8 +75,8 @@ func (in *Intake) Sender(commune, secret string) (Sender, error) {
 	return Sender{scope, key, slips.Hamlet.Get(slip.Values), slips.Forms.Get(slip.Values)}, nil
 }
 
-// find returns nil if there is no such record.
-func (in *Intake) find(collection string, id crdt.RecordID) (*engine.Held, error) {
+// Find returns nil if there is no such record. What it returns must not reach a phone.
+func (in *Intake) Find(collection string, id crdt.RecordID) (*engine.Held, error) {
 	c, _ := in.Pack().Collection(collection)
 	record, err := in.Unfiltered.GetHeld(c, id)
 	if node.CodeOf(err) == node.NotFound {
@@ -110,22 +111,36 @@ func (in *Intake) Accept(ctx context.Context, from Sender, id string, sent Submi
 	} else if sent.Corrects != "" {
 		values = append(values, forms.Corrects.Set(forms.IDOf(from.Scope, sent.Corrects).String()))
 	}
+	saved, err := in.SaveOnce(ctx, from, forms.Collection, id, func() ([]fields.Value, error) {
+		return append(values, forms.Hamlet.Set(from.Hamlet), forms.Slip.Set(from.Key),
+			forms.Received.Set(in.Now().UnixMilli())), in.quota.check(in.Env, from, amount{forms: 1})
+	})
+	if saved {
+		in.quota.add(from, amount{forms: 1})
+	}
+	return err
+}
+
+// SaveOnce creates the record with a key in a slip's commune, unless there is one. This member saves nothing else for
+// phones from the call of values until then.
+func (in *Intake) SaveOnce(
+	ctx context.Context, from Sender, c fields.Collection, key string, values func() ([]fields.Value, error),
+) (saved bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, saveTime)
 	defer cancel()
 	if err := in.CatchUp(ctx); err != nil { // Another member may have taken it just now.
-		return err
+		return false, err
 	}
 	in.saving.Lock()
 	defer in.saving.Unlock()
-	if form, err := in.find(Collection, forms.IDOf(from.Scope, id)); form != nil || err != nil {
-		return err
+	if record, err := in.Find(c.Name(), c.IDOf(from.Scope, key)); record != nil || err != nil {
+		return false, err
 	}
-	if err := in.quota.check(in.Env, from, amount{forms: 1}); err != nil {
-		return err
+	given, err := values()
+	if err == nil {
+		err = in.save(from, c.NewSave(program, c.Put(key, given...)))
 	}
-	values = append(values,
-		forms.Hamlet.Set(from.Hamlet), forms.Slip.Set(from.Key), forms.Received.Set(in.Now().UnixMilli()))
-	return in.save(from, forms.Put(id, values...), amount{forms: 1})
+	return err == nil, err
 }
 
 // saveTime bounds the wait for a cluster that has lost its majority.
@@ -133,16 +148,13 @@ const saveTime = 20 * time.Second
 
 // save doesn't use the request's context. That comes from a loop, and so is derived. It also ends when a link breaks,
 // which shouldn't undo what has taken so long to arrive.
-func (in *Intake) save(from Sender, change engine.Change, adds amount) error {
-	save := forms.NewSave(program, change)
+func (in *Intake) save(from Sender, save engine.Save) error {
 	save.Scope = from.Scope
 	ctx, cancel := context.WithTimeout(context.Background(), saveTime)
 	defer cancel()
 	_, err := in.SaveIn(ctx, []engine.Save{save})
 	if code := node.CodeOf(err); code == node.Invalid || code == node.TooLarge {
 		return ErrInvalid // Its text could quote an answer.
-	} else if err == nil {
-		in.quota.add(from, adds)
 	}
 	return err
 }
@@ -161,7 +173,7 @@ type Progress struct {
 
 // Progress returns the state of a form. Its random ID is the proof of having written it, so a new slip can ask too.
 func (in *Intake) Progress(from Sender, id string) (Progress, error) {
-	form, err := in.find(Collection, forms.IDOf(from.Scope, id))
+	form, err := in.Find(Collection, forms.IDOf(from.Scope, id))
 	if form == nil || err != nil {
 		return Progress{State: "unknown"}, err
 	}
@@ -209,7 +221,7 @@ func lacking(form map[string]any, hasFile func(attach.Hash) (bool, error)) (phot
 // Expect returns the size of a photo that a form has announced, and whether it is still wanted. It is cheap, so that a
 // photo for which there is no room is refused before it travels.
 func (in *Intake) Expect(from Sender, id string, hash attach.Hash) (size int, wanted bool, err error) {
-	form, err := in.find(Collection, forms.IDOf(from.Scope, id))
+	form, err := in.Find(Collection, forms.IDOf(from.Scope, id))
 	if form == nil || err != nil {
 		return 0, false, cmp.Or(err, ErrInvalid)
 	}
@@ -241,7 +253,7 @@ func (in *Intake) AddPhoto(ctx context.Context, from Sender, id string, content 
 	if _, wanted, err := in.Expect(from, id, photo.Hash); !wanted || err != nil {
 		return err
 	}
-	form, err := in.find(Collection, forms.IDOf(from.Scope, id))
+	form, err := in.Find(Collection, forms.IDOf(from.Scope, id))
 	if err != nil {
 		return err
 	}
@@ -256,5 +268,8 @@ func (in *Intake) AddPhoto(ctx context.Context, from Sender, id string, content 
 	file := schema.File{Hash: photo.Hash, Size: int64(photo.Size), Type: "image/jpeg", Name: name}
 	change := forms.Update(form.ID, files.Set(append(slices.Clip(files.Get(form.Values)), file.Item())))
 	change.Seen = form.Version // This keeps a photo that another member adds meanwhile.
-	return in.save(from, change, amount{photos: 1})
+	if err = in.save(from, forms.NewSave(program, change)); err == nil {
+		in.quota.add(from, amount{photos: 1})
+	}
+	return err
 }

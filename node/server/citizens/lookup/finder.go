@@ -65,16 +65,32 @@ func (f *Finder) Find(ctx context.Context, code slipcode.Code) (*Answer, error) 
 	if !answer.Due.IsZero() && answer.Office.isDayOff(answer.Due) {
 		answer.Due, answer.Closed = time.Time{}, true
 	}
+	news, err := f.newsOf(dossier.Scope, now)
+	if err != nil {
+		return nil, err
+	}
+	answer.AsOf = news.In(pack.Zone())
+	answer.Stale = now.Sub(answer.AsOf) > 24*time.Hour
+	return &answer, nil
+}
+
+// NewsOf returns up to when the province has all that a commune's office has saved, or the zero time.
+func (f *Finder) NewsOf(scope crdt.Scope) (time.Time, error) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.newsOf(scope, f.Now())
+}
+
+// newsOf is NewsOf for a caller that holds f.mu.
+func (f *Finder) newsOf(scope crdt.Scope, now time.Time) (time.Time, error) {
 	if now.Sub(f.newsAt).Abs() > newsFor {
 		machines, err := f.Machines()
 		if err != nil {
-			return nil, err
+			return time.Time{}, err
 		}
 		f.news, f.newsAt = lastNews(machines), now
 	}
-	answer.AsOf = f.news[dossier.Scope].In(pack.Zone())
-	answer.Stale = now.Sub(answer.AsOf) > 24*time.Hour
-	return &answer, nil
+	return f.news[scope], nil
 }
 
 // OfficeOf returns what a commune's office shows on its door.

@@ -4,10 +4,13 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
+	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/office/people/hamletquestions"
 	"github.com/vungxa/vungxa/node/storage/attach"
 )
 
@@ -21,9 +24,20 @@ type slip struct {
 	Hamlet     string             `json:"hamlet"`
 	Phone      string             `json:"phone"`
 	Forms      []hamletforms.Form `json:"forms"`
+
+	Questions []hamletquestions.Offer `json:"questions"`
+	More      int                     `json:"more"` // open requests that there was no room for
 }
 
 func (s *server) describeSlip(w http.ResponseWriter, r *http.Request, from hamletforms.Sender) error {
+	news, err := s.News(from.Scope) // It is read before the requests, so that it is never newer than they are.
+	if err != nil {
+		return err
+	}
+	questions, more, err := s.questions.Offered(from)
+	if err != nil {
+		return err
+	}
 	office, err := s.Office(from.Scope)
 	if err != nil {
 		return err
@@ -34,8 +48,10 @@ func (s *server) describeSlip(w http.ResponseWriter, r *http.Request, from hamle
 	}
 	body, err := json.Marshal(slip{
 		downlink.CommuneOf(from.Scope), office.Name, from.Hamlet, hamlet, office.Phone, s.Intake.Offered(from),
+		questions, more,
 	})
 	if err == nil {
+		w.Header().Set("X-News", strconv.FormatInt(max(0, news.UnixMilli()), 10)) // In the body, it would spoil the ETag.
 		newFile("application/json", body).serve(w, r)
 	}
 	return err
@@ -51,6 +67,8 @@ type status struct {
 	Erased  bool `json:"erased,omitempty"`
 	Missed  bool `json:"missed,omitempty"`
 	Foreign bool `json:"foreign,omitempty"`
+
+	Fate string `json:"fate,omitempty"` // of an answer
 }
 
 type wanted struct {
@@ -68,7 +86,11 @@ func (s *server) statusOf(from hamletforms.Sender, id string) (status, error) {
 		return status{}, hamletforms.ErrInvalid
 	}
 	p, err := s.Intake.Progress(from, id)
-	now := status{id, p.State, p.Reason, p.Held, []wanted{}, p.Erased, p.Missed, p.Foreign}
+	var fate string
+	if err == nil && p.State == "unknown" {
+		p, fate, err = s.questions.Progress(from, id)
+	}
+	now := status{id, p.State, p.Reason, p.Held, []wanted{}, p.Erased, p.Missed, p.Foreign, fate}
 	for _, photo := range p.Wanted {
 		now.Wanted = append(now.Wanted, wanted{photo.Hash.String(), s.partial.length(partialKey{from.Key, photo.Hash})})
 	}
@@ -76,22 +98,43 @@ func (s *server) statusOf(from hamletforms.Sender, id string) (status, error) {
 }
 
 func (s *server) putForm(w http.ResponseWriter, r *http.Request, from hamletforms.Sender) error {
-	var sent hamletforms.Submission
+	var sent struct {
+		hamletforms.Submission
+		hamletquestions.Reply
+	}
 	if err := readJSON(w, r, &sent); err != nil {
 		return err
 	}
-	if sent.Corrects = r.PathValue("old"); sent.Corrects != "" && !formID.MatchString(sent.Corrects) {
+	isMalformed := func(id string) bool { return !formID.MatchString(id) }
+	if sent.Corrects = r.PathValue("old"); sent.Corrects != "" && isMalformed(sent.Corrects) ||
+		slices.ContainsFunc(sent.Replaces, isMalformed) {
 		return hamletforms.ErrInvalid
 	}
 	id := r.PathValue("id")
 	now, err := s.statusOf(from, id)
 	if err == nil && now.State == "unknown" {
-		if err = s.Intake.Accept(r.Context(), from, id, sent); err == nil {
+		if strings.HasPrefix(sent.Form, hamletquestions.FormPrefix) {
+			err = s.questions.Accept(r.Context(), from, id, sent.Submission, sent.Reply)
+		} else {
+			err = s.Intake.Accept(r.Context(), from, id, sent.Submission)
+		}
+		if err == nil {
 			now, err = s.statusOf(from, id)
 		}
 	}
 	if err == nil {
 		reply(w, http.StatusOK, now)
+	}
+	return err
+}
+
+func (s *server) putOpening(w http.ResponseWriter, r *http.Request, from hamletforms.Sender) error {
+	atMS, err := strconv.ParseInt(r.URL.Query().Get("at"), 10, 64)
+	if err != nil {
+		return hamletforms.ErrInvalid
+	}
+	if err = s.questions.NoteOpened(r.Context(), from, r.PathValue("form"), atMS); err == nil {
+		reply(w, http.StatusOK, struct{}{})
 	}
 	return err
 }

@@ -15,8 +15,10 @@ import (
 	"net/http/httptest"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/base/places/succession"
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -45,6 +47,8 @@ type province struct {
 	hub, box *testkit.Node
 	files    *attach.Store
 	on       bool
+	heard    time.Time // up to when the province has the office's saves
+	mergers  map[string]*succession.Map
 	room     store.Room
 	log      bytes.Buffer
 	site     http.Handler
@@ -64,13 +68,15 @@ func newProvince(t *testing.T) *province {
 
 // start begins with empty memory, as a restarted server does.
 func (p *province) start() {
-	own := testkit.Pack(p.t).ForProvince()
+	own := new(*testkit.Pack(p.t).ForProvince())
+	own.Successors.HamletsOf = p.mergers
 	pack, log := func() *schema.Pack { return own }, slog.New(slog.NewTextHandler(&p.log, nil))
 	finder := &lookup.Finder{Records: p.hub, Pack: pack, Now: p.Now, Scopes: []crdt.Scope{"c/" + commune}}
 	p.site = citizens.NewHandler([]citizens.Mount{
 		lookup.Mount(lookup.Site{Find: finder.Find, Now: p.Now, Log: log}),
 		Mount(Site{
 			IsOn: func(context.Context) (bool, error) { return p.on, nil }, Office: finder.OfficeOf, Now: p.Now, Log: log,
+			News: func(crdt.Scope) (time.Time, error) { return p.heard, nil },
 			Intake: &hamletforms.Intake{
 				Env: part.Env{Unfiltered: p.hub.Engine, Pack: pack, Now: p.Now}, SaveIn: p.hub.SaveIn,
 				CatchUp: func(context.Context) error { return nil }, HasFile: p.files.Has,

@@ -91,6 +91,9 @@ func (f file) serve(w http.ResponseWriter, r *http.Request) {
 	h.Set("ETag", "W/"+f.tag) // It is the same for both encodings.
 	h.Set("Vary", "Accept-Encoding")
 	if strings.Contains(r.Header.Get("If-None-Match"), f.tag) {
+		if f.mediaType == "application/json" { // It runs nothing, and a phone looks for news every two minutes.
+			h.Del("Content-Security-Policy")
+		}
 		w.WriteHeader(http.StatusNotModified)
 		return
 	}

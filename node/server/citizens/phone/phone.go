@@ -1,8 +1,8 @@
-// Package phone serves the page of a hamlet's phone on a province's public side, and takes its forms.
+// Package phone serves the page of a hamlet's phone on a province's public side, and takes its forms and answers.
 //
 // PROTOCOL.md specifies the requests. This is the only folder of the public side that has a script or takes a body, and
 // it answers only while the province has switched it on. It is given a [hamletforms.Intake], which adds forms and
-// returns their states, and has no way to read one. Nothing about a request is logged.
+// answers, and it gives out only their states. Nothing about a request is logged.
 package phone
 
 import (
@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/office/dossiers/slips/slipcode"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/office/people/hamletquestions"
 	"github.com/vungxa/vungxa/node/server/citizens"
 	"github.com/vungxa/vungxa/node/server/citizens/lookup"
 )
@@ -36,6 +37,7 @@ type Site struct {
 	IsOn   func(context.Context) (bool, error)
 	Intake *hamletforms.Intake
 	Office func(crdt.Scope) (lookup.Office, error)
+	News   func(crdt.Scope) (time.Time, error) // up to when the province has all that an office has saved
 	Now    func() time.Time
 	Log    *slog.Logger
 
@@ -44,6 +46,7 @@ type Site struct {
 
 type server struct {
 	Site
+	questions     hamletquestions.Intake
 	texts, pieces *limiter[string] // by slip, and apart, so that photos never hold up a form
 	strangers     *limiter[netip.Prefix]
 	failures      *limiter[struct{}] // of the server itself, for its log
@@ -54,7 +57,8 @@ type server struct {
 // Mount returns the phones' folder.
 func Mount(site Site) citizens.Mount {
 	s := &server{
-		Site: site, texts: newLimiter[string](textRate), pieces: newLimiter[string](pieceRate),
+		Site: site, questions: hamletquestions.Intake{Forms: site.Intake},
+		texts: newLimiter[string](textRate), pieces: newLimiter[string](pieceRate),
 		strangers: newLimiter[netip.Prefix](strangerRate), failures: newLimiter[struct{}](logRate),
 		files: sync.OnceValues(func() (map[string]file, error) { return pageFiles(site.Practice) }),
 	}
@@ -63,6 +67,7 @@ func Mount(site Site) citizens.Mount {
 	routes.Handle("GET /slip", s.api(s.texts, s.describeSlip))
 	routes.Handle("PUT /forms/{id}", s.api(s.texts, s.putForm))
 	routes.Handle("PUT /forms/{id}/corrects/{old}", s.api(s.texts, s.putForm))
+	routes.Handle("PUT /openings/{form}", s.api(s.texts, s.putOpening))
 	routes.Handle("POST /status", s.api(s.texts, s.listStatus))
 	routes.Handle("PUT /forms/{id}/photos/{hash}", s.api(s.pieces, s.putPiece))
 	return citizens.Mount{Path: slipcode.PhonePath, Handler: routes, Writes: true}
@@ -128,6 +133,7 @@ var refusals = []struct {
 	{hamletforms.ErrInvalid, http.StatusBadRequest, "invalid", ""},
 	{hamletforms.ErrTooManyForms, http.StatusTooManyRequests, "slow_down", "600"},
 	{hamletforms.ErrPhotosFull, http.StatusInsufficientStorage, "photos_full", "3600"},
+	{hamletquestions.ErrAnswersFull, http.StatusInsufficientStorage, "answers_full", ""},
 }
 
 func (s *server) refuse(w http.ResponseWriter, r *http.Request, err error) {

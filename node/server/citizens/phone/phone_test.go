@@ -102,8 +102,9 @@ func TestLostSlipShowsNothingAboutAnybody(t *testing.T) {
 	if len(got.Forms) != 2 || got.Forms[0].ID != "danger" || got.Forms[1].ID != "damage" {
 		t.Errorf("the slip offers %+v", got.Forms)
 	}
-	got.Forms = nil
-	if want := (slip{commune, "UBND xã Bảo Lâm", "Nà Pồng", "Nà Pồng", "0206 000 500", nil}); !reflect.DeepEqual(got, want) {
+	got.Forms, got.Questions = nil, nil
+	want := slip{commune, "UBND xã Bảo Lâm", "Nà Pồng", "Nà Pồng", "0206 000 500", nil, nil, 0}
+	if !reflect.DeepEqual(got, want) {
 		t.Errorf("the slip is %+v", got)
 	}
 	shown += p.serve(request(goodSlip, "POST", "status", object{"ids": []string{idOf(1)}})).Body.String()

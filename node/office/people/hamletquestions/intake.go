@@ -1,0 +1,128 @@
+package hamletquestions
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/base/places/succession"
+	"github.com/vungxa/vungxa/node/feature/downlink"
+	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
+	"github.com/vungxa/vungxa/node/records/views/derived"
+	"github.com/vungxa/vungxa/node/records/views/subset"
+)
+
+// FormPrefix, followed by a request's ID, is the form by which a phone knows that request. No form of a register begins
+// so, and a province of 1.3.0 therefore refuses an answer instead of storing it as a form.
+const FormPrefix = "question:"
+
+// A slip's reply has at most so many requests, and so many bytes of them before it is compressed.
+const mostOffers, mostOfferBytes = 30, 32 << 10
+
+// Intake is all that a hamlet's phone can do with requests at a province. It returns nothing of any answer.
+type Intake struct {
+	Forms *hamletforms.Intake // It has the records, and saves as it does for forms.
+}
+
+// Offer is all that a phone gets of a request.
+type Offer struct {
+	hamletforms.Form
+	Text    string `json:"text"`
+	AskedMS int64  `json:"asked_ms"`
+	DueMS   int64  `json:"due_ms,omitempty"`
+}
+
+func offerOf(r HamletRequest) Offer {
+	form := hamletforms.Form{ID: FormPrefix + r.ID, Title: r.Title, Fields: []hamletforms.Field{}}
+	for _, q := range r.Questions {
+		field := hamletforms.Field{Name: q.Key, Label: q.Label, Type: "number", Unit: q.Unit}
+		switch {
+		case q.Kind == YesNo:
+			field.Type = "flag"
+		case q.Kind == Text:
+			field.Type, field.Max = "text", MaxText
+		case q.Unit == "đồng": // The phone reads only whole numbers beyond a thousand million.
+			field.Type, field.Max = "count", 1e12-1
+		}
+		form.Fields = append(form.Fields, field)
+	}
+	return Offer{form, r.Text, r.AskedMS, r.DueMS}
+}
+
+// openRequest is what a province keeps at hand of each open request, so that a slip reads only its own.
+type openRequest struct {
+	Scope   crdt.Scope
+	Hamlets []string
+	AskedMS int64
+}
+
+func (in *Intake) openRequests() (map[crdt.RecordID]openRequest, error) {
+	records := in.Forms.Unfiltered
+	read := func(only []crdt.RecordID, add func(crdt.RecordID, openRequest)) error {
+		candidates := having(records, requests.Closed, false)
+		if only != nil {
+			candidates = fields.Candidates{Of: records, Subsets: []subset.Subset{subset.Named{IDs: only}}}
+		}
+		return candidates.EachPlaced(Collection, func(record engine.Placed) error {
+			if r := requestOf(record); !record.Forged && r.isOffered() {
+				add(record.ID, openRequest{record.Scope, r.Hamlets, r.AskedMS})
+			}
+			return nil
+		})
+	}
+	return derived.Table(derived.Of(records), "open requests to hamlets", []string{Collection}, read)
+}
+
+// isOffered reports whether phones get the request. One without a title has been erased.
+func (r HamletRequest) isOffered() bool { return !r.Closed && !r.Withdrawn && r.Title != "" }
+
+func (in *Intake) mergers(from hamletforms.Sender) *succession.Map {
+	return in.Forms.Pack().Successors.HamletsIn(downlink.CommuneOf(from.Scope))
+}
+
+// Offered returns the open requests of a slip's hamlet, the newest first, and the number of those that didn't fit.
+func (in *Intake) Offered(from hamletforms.Sender) (offers []Offer, more int, err error) {
+	open, err := in.openRequests()
+	if err != nil {
+		return nil, 0, err
+	}
+	var ids []crdt.RecordID
+	mergers := in.mergers(from)
+	for id, r := range open {
+		if r.Scope == from.Scope && (HamletRequest{Hamlets: r.Hamlets}).hamletFor(mergers, from.Hamlet) != "" {
+			ids = append(ids, id)
+		}
+	}
+	slices.SortFunc(ids, func(a, b crdt.RecordID) int {
+		return cmp.Or(cmp.Compare(open[b].AskedMS, open[a].AskedMS), slices.Compare(a[:], b[:]))
+	})
+	offers, size := []Offer{}, 0
+	for i, id := range ids {
+		r, _, err := in.request(from, id.String())
+		if err != nil {
+			return nil, 0, err
+		}
+		offer := offerOf(r)
+		encoded, err := json.Marshal(offer)
+		if size += len(encoded); err != nil || i == mostOffers || size > mostOfferBytes {
+			return offers, len(ids) - i, err
+		}
+		offers = append(offers, offer)
+	}
+	return offers, 0, nil
+}
+
+// request returns a request, open or not, and the asked hamlet for which a slip speaks. That is "" alike for a request
+// to other hamlets and for none.
+func (in *Intake) request(from hamletforms.Sender, id string) (r HamletRequest, hamlet string, err error) {
+	if record, malformed := crdt.ParseRecordID(id); malformed == nil {
+		var found *engine.Held
+		if found, err = in.Forms.Find(Collection, record); found != nil && found.Scope == from.Scope && !found.Deleted {
+			r = requestOf(engine.Placed{ID: found.ID, Values: found.Values})
+		}
+	}
+	return r, r.hamletFor(in.mergers(from), from.Hamlet), err
+}
