@@ -2,16 +2,17 @@
 //
 // It has no framework and no bundler, and keeps to JavaScript of 2018, which Chrome 66 and Safari 12 understand.
 import { daysBy, emptied, hourMs, isOldNews, isOver } from './days.js'
-import { button, h, handler, header, icon, note, reportFailure } from './dom.js'
+import { button, h, handler, header, icon, note, reportFailure, row } from './dom.js'
 import { editor } from './editor.js'
-import { isNews, listRow, sentForm } from './forms.js'
+import { isNews, isReceipt, listRow, sentForm, stateOf } from './forms.js'
 import { thumbnail } from './photos.js'
+import { askingOf, freshness, requestRow, requestsOf } from './requests.js'
 import { alarmOf, isOnItsWay, Sender } from './sender.js'
 import { Draft, hex, isCorrectable, Store } from './store.js'
 
 /** @import { Child } from './dom.js' */
 /** @import { Clocks, Form, Slip } from './store.js' */
-/** @typedef {{screen?: 'editor' | 'alarm' | 'list' | 'sent', id?: string, form?: string}} Place In the history. */
+/** @typedef {{screen?: 'editor' | 'alarm' | 'list' | 'sent' | 'notice', id?: string, form?: string}} Place In the history. */
 
 const store = new Store(indexedDB)
 const sender = new Sender(store, (path, request) => fetch(path, request), Date.now)
@@ -59,16 +60,6 @@ function show(parts, always = false) {
   const [old, main] = [document.querySelector('main'), h('main', {}, ...parts)]
   if (old && (always || !old.isEqualNode(main))) old.replaceWith(main)
 }
-
-/** @param {Parameters<typeof icon>[0]} name @param {string} title @param {string} hint @param {() => unknown} open */
-const row = (name, title, hint, open, end = '›') =>
-  h(
-    'button',
-    { className: 'row', onclick: handler(open) },
-    icon(name),
-    h('span', {}, h('b', {}, title), h('small', {}, hint)),
-    end,
-  )
 
 /** @param {Child[]} parts */
 const middle = (...parts) => h('div', { className: 'middle' }, ...parts)
@@ -218,26 +209,44 @@ const newsNote = (forms, title, text) =>
     ),
   )
 
-/** @param {Slip} slip @param {Form[]} forms @param {Form[]} saved Those that the list shows. */
-function homeScreen(slip, forms, saved) {
+/**
+ * @param {Slip} slip
+ * @param {Form[]} forms
+ * @param {Form[]} saved Those that the list shows.
+ * @param {number | undefined} nowMs If it is known.
+ */
+function homeScreen(slip, forms, saved, nowMs) {
   const alarms = Array.from(new Set(saved.map(alarmOf).filter(Boolean))).join('; ')
-  const returned = saved.filter((form) => isNews(form) && !form.stranded)
+  const returned = saved.filter((form) => isNews(form) && !form.stranded && !form.fate)
   const stranded = saved.filter((form) => isNews(form) && form.stranded)
   const keepAdvice = isIcon ? 'Hãy gửi sớm, và đừng để máy hết chỗ.' : button('Thêm biểu tượng để giữ phiếu', offerIcon)
   const kindOf = (/** @type {string} */ id) => (id === 'danger' || id === 'damage' ? id : 'register')
+  const formRows = (/** @type {boolean} */ isDanger) =>
+    slip.forms
+      .filter(({ id }) => (id === 'danger') === isDanger)
+      .map(({ id, title, hint }) => row(kindOf(id), title, hint, () => go({ screen: 'editor', form: id })))
+  const requests = requestsOf(slip, forms)
   return [
-    h('header', {}, mark(), h('div', {}, h('h1', {}, slip.hamlet), h('small', {}, `Gửi về ${slip.office}`))),
+    h('header', {}, mark(), h('div', {}, h('h1', {}, slip.hamlet), freshness(slip, nowMs))),
     alarms && note('Hãy gọi ngay cho xã.', `Xã chưa nhận được: ${alarms}.`, 'bad'),
     ...sendingNotes(forms),
     !isLasting && forms.some(({ heldAt }) => !heldAt) && note('Máy có thể tự xóa phiếu đang chờ.', keepAdvice),
     newsNote(returned, `Xã trả lại ${returned.length} phiếu.`, 'Hãy mở “Phiếu đã ghi” để xem lý do.'),
     newsNote(stranded, `${stranded.length} phiếu có ảnh không gửi được nữa.`, 'Ảnh còn trong “Phiếu đã ghi” một tuần.'),
+    ...saved.map((form) => form.fate && isNews(form) && newsNote([form], form.name, stateOf(form))),
     !opensOffline && note('Chưa mở được khi mất mạng.', 'Hãy để trang mở thêm một lúc ở nơi có mạng.'),
     ...forms.map(
       ({ id, state, name }) =>
-        state === 'draft' && row('draft', name, 'Đang ghi dở, chưa gửi', () => go({ screen: 'editor', id })),
+        state === 'draft' &&
+        !requests.some(({ last }) => last && last.id === id) &&
+        row('draft', name, 'Đang ghi dở, chưa gửi', () => go({ screen: 'editor', id })),
     ),
-    ...slip.forms.map(({ id, title, hint }) => row(kindOf(id), title, hint, () => go({ screen: 'editor', form: id }))),
+    ...formRows(true),
+    ...requests.map((request) => requestRow(request, nowMs, go)),
+    slip.more
+      ? note(`Xã còn ${slip.more} tin cũ hơn chưa hiện ở đây.`, 'Hãy gọi hỏi xã.')
+      : requests.length > 0 && h('hr'),
+    ...formRows(false),
     row('list', 'Phiếu đã ghi', '', () => go({ screen: 'list' }), `${saved.length} ›`),
     !isIcon && row('phone', 'Thêm vào màn hình chính', '', offerIcon),
     pasteButton(),
@@ -282,6 +291,7 @@ function listed(forms, nowMs) {
   const isCurrent = (/** @type {Form} */ form) =>
     !isOver(form, nowMs) || ((form.state === 'returned' || form.takenBack) && !isOldNews(form, nowMs))
   return forms
+    .filter((form) => !(form.heldAt && isReceipt(form)))
     .filter((form) => form.state !== 'draft' && (form.stranded || !corrected.has(form.id)) && isCurrent(form))
     .reverse()
 }
@@ -332,7 +342,8 @@ async function sentScreen(slip, form) {
 /** @param {Slip} slip @param {Place} at @param {Clocks | undefined} clocks */
 async function openEditor(slip, at, clocks) {
   editing = at
-  const definition = slip.forms.find(({ id }) => id === at.form)
+  const offered = [...slip.forms, ...requestsOf(slip, []).map(({ definition }) => definition)]
+  const definition = offered.find(({ id }) => id === at.form)
   const draft = at.id
     ? await Draft.open(store, newId, at.id, slip.forms)
     : definition && new Draft(store, newId, definition)
@@ -354,7 +365,12 @@ async function openEditor(slip, at, clocks) {
     if (editing !== at) return draw()
     return alarm ? go({ screen: 'alarm', id: draft.id, form: draft.content.definition.id }, true) : history.back()
   }
-  show(editor(draft, { kept, saved }, Date.now, daysBy(clocks && clocks.province, sender.timeBy(clocks))), true)
+  const [{ id: form, hamlet }, nowMs] = [draft.content.definition, sender.timeBy(clocks)]
+  const asking = hamlet ? askingOf(slip, draft.content.definition, nowMs) : undefined
+  show(editor(draft, { kept, saved }, Date.now, daysBy(clocks && clocks.province, nowMs), asking), true)
+  if (!hamlet || corrects || replaces) return
+  await store.run((t) => t.noteOpened({ form, hamlet, atMs: nowMs || 0 }))
+  void send()
 }
 
 /** @returns {Promise<void>} */
@@ -364,7 +380,8 @@ async function draw() {
   if (editing || drawing !== drawings) return
   const at = place()
   // Without a signal, answers whose time seems to be over are only hidden, since the phone's clock may be wrong.
-  const nowMs = sender.timeBy(clocks) || (clocks ? clocks.province : 0)
+  const knownMs = sender.timeBy(clocks)
+  const nowMs = knownMs || (clocks ? clocks.province : 0)
   const forms = stored.map((form) => (isOver(form, nowMs) ? emptied(form) : form))
   if (!slip) return show(waitingScreen(Boolean(scanned)))
   // What an iPhone adds to its home screen is this address, and the icon begins with an empty storage.
@@ -379,10 +396,12 @@ async function draw() {
     show(parts)
     return see(document.hidden ? [] : [chosen].filter(isNews))
   }
+  const notice = at.screen === 'notice' && (slip.questions || []).find(({ id }) => id === at.form)
+  if (notice) return show([header(notice.title), ...askingOf(slip, notice, knownMs)])
   if (sender.foreign) return show(foreignScreen(slip, sender.foreign, forms))
   if (!welcomed && !isIcon) return show(iconScreen(slip))
   const saved = listed(forms, nowMs)
-  if (at.screen !== 'list') return show(homeScreen(slip, forms, saved))
+  if (at.screen !== 'list') return show(homeScreen(slip, forms, saved, knownMs))
   show(listScreen(forms, saved))
   if (!document.hidden) await see(saved.filter((form) => !isNews(form) && (form.state === 'entered' || form.takenBack)))
 }

@@ -12,6 +12,13 @@ export const dayOf = (ms) => new Date(ms + 7 * hourMs).toISOString().slice(0, 10
 /** @param {string} day */
 export const writtenDay = (day) => day.split('-').reverse().join('/')
 
+/** Returns a time in Vietnam, with its day. @param {number} ms @param {number | undefined} nowMs If it is known. */
+export function momentOf(ms, nowMs) {
+  const time = new Date(ms + 7 * hourMs).toISOString().slice(11, 16).replace(/^0/, '')
+  const near = ['hôm qua', 'hôm nay', 'ngày mai'].find((_, i) => nowMs && dayOf(nowMs + (i - 1) * dayMs) === dayOf(ms))
+  return `${time} ${near || `ngày ${writtenDay(dayOf(ms))}`}`
+}
+
 /** Returns "" unless the text is a day. @param {string} day */
 export function dayInWords(day) {
   const [year, month, date] = day.split('-').map(Number)

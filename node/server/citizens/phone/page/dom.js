@@ -19,6 +19,8 @@ const outlines = {
   danger: 'M12 4l9 16H3zM12 10v4M12 17v.2',
   damage: 'M4 11l8-7 8 7M6 10v10h12V10M10 20v-6h4v6',
   register: 'M4 5h16v14H4zM4 10h16M10 5v14',
+  question: 'M4 5h16v11H9l-5 4z',
+  notice: 'M5 17h14l-2-3v-4a5 5 0 00-10 0v4zM10 20h4',
   list: 'M5 5h14v14H5zM9 12l2 2 4-5',
   draft: 'M4 20l1-4L16 5l3 3L8 19z',
   phone: 'M7 3h10v18H7zM12 9v6M9 12h6',
@@ -76,6 +78,16 @@ export const header = (title) =>
       'Quay lại',
     ),
     h('h1', {}, title),
+  )
+
+/** @param {keyof typeof outlines} name @param {string} title @param {string} hint @param {() => unknown} open */
+export const row = (name, title, hint, open, end = '›', tone = '') =>
+  h(
+    'button',
+    { className: 'row', onclick: handler(open) },
+    icon(name),
+    h('span', {}, h('b', {}, title), h('small', { className: tone }, hint)),
+    end,
   )
 
 /** @param {string} title @param {Child} text */

@@ -6,6 +6,7 @@ import { photoPart } from './photos.js'
 
 /** @import { Problem } from './answers.js' */
 /** @import { daysBy } from './days.js' */
+/** @import { Child } from './dom.js' */
 /** @import { Draft, Field } from './store.js' */
 
 /** The province takes a little more. */
@@ -92,8 +93,9 @@ function question(field, typed, changed) {
  * @param {{kept: () => void, saved: (alarm: string) => unknown}} on
  * @param {() => number} now
  * @param {ReturnType<typeof daysBy>} days
+ * @param {Child[]} [asking] What the commune has written, if this is the answer to a request.
  */
-export function editor(draft, on, now, days) {
+export function editor(draft, on, now, days, asking) {
   const { definition, typed } = draft.content
   let isClosing = false
   const keep = async () => {
@@ -140,7 +142,7 @@ export function editor(draft, on, now, days) {
       wrong.element.scrollIntoView({ block: 'center' })
       return false
     }
-    if (answers.length === 0 || new Blob([JSON.stringify(answers)]).size > mostAnswerBytes) {
+    if ((answers.length === 0 && parts.length > 0) || new Blob([JSON.stringify(answers)]).size > mostAnswerBytes) {
       warn(answers.length === 0 ? 'Phiếu còn trống.' : 'Phiếu dài quá. Hãy viết ngắn lại.')
       return false
     }
@@ -158,12 +160,16 @@ export function editor(draft, on, now, days) {
     history.back()
     return true
   })
+  const hasNumbers = definition.fields.some(({ type }) => type === 'number' || type === 'count')
+  const { corrects, replaces } = draft.content
   return [
     header(definition.title),
+    ...(asking || []),
     ...parts.filter(({ field }) => !field.group).map(({ element }) => element),
-    photos.element,
+    asking ? hasNumbers && h('p', {}, h('small', {}, 'Không có thì ghi 0. Chưa biết thì để trống.')) : photos.element,
     ...folded,
-    button(draft.content.corrects ? 'Bỏ phần sửa' : 'Xóa phiếu', discard, 'quiet bad'),
-    h('footer', {}, button('Lưu phiếu', save, 'go')),
+    (!asking || draft.revision > 0 || corrects || replaces) &&
+      button(corrects ? 'Bỏ phần sửa' : 'Xóa phiếu', discard, 'quiet bad'),
+    h('footer', {}, button(!asking ? 'Lưu phiếu' : parts.length > 0 ? 'Gửi xã' : 'Tôi đã đọc', save, 'go')),
   ]
 }

@@ -5,24 +5,31 @@ import { h, handler, header, note } from './dom.js'
 
 /** @import { Field, Form } from './store.js' */
 
+/** Reports whether a form only says that he has read a notice. @param {Form} form */
+export const isReceipt = ({ content }) => content !== undefined && content.definition.fields.length === 0
+
 /** Reports whether a form has news that the first page tells until he has seen it. @param {Form} form */
-export const isNews = ({ state, stranded, seen }) => !seen && (state === 'returned' || Boolean(stranded))
+export const isNews = (form) =>
+  !form.seen && (form.state === 'returned' || Boolean(form.stranded || (form.fate && !isReceipt(form))))
 
 const kindOf = (/** @type {Form} */ { content, title = '' }) => (content ? content.definition.title : title)
 
 /** A form without its answers goes by the day of its delivery. @param {Form} form */
 const nameOf = ({ name, heldAt }) => name || `Phiếu tới xã ngày ${heldAt ? writtenDay(dayOf(heldAt.province)) : ''}`
 
+const fates = { late: 'Câu trả lời tới sau khi xã đã đóng câu hỏi.', withdrawn: 'Xã đã thu hồi câu hỏi này.' }
+
 /** @param {Form} form */
-function stateOf(form) {
-  return {
+export function stateOf(form) {
+  const state = {
     draft: '',
-    phone: form.refused ? 'Tỉnh không nhận phiếu này' : kindOf(form),
+    phone: form.refused ? 'Tỉnh không nhận phiếu này' : form.hamlet ? 'Trả lời xã' : kindOf(form),
     province: 'Đã lên tỉnh, xã chưa nhận',
     office: form.takenBack ? 'Xã đã nhận lại, không trả nữa' : 'Xã đã nhận',
     entered: 'Xã đã vào sổ',
     returned: `${kindOf(form) && `${kindOf(form)} · `}Xã trả lại: ${form.reason || ''}`,
   }[form.state]
+  return form.fate ? `${state}. ${fates[form.fate]}` : state
 }
 
 /** @param {Form} form @param {boolean} hasPhotosToSend @param {() => unknown} open */

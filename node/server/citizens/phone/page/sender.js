@@ -1,11 +1,11 @@
-// Sends the forms, and learns their states. All progress is kept, so a link that lasts for one request is enough.
+// Sends the forms and answers, and learns their states. All progress is kept, so a link that lasts for one request is enough.
 import { emptied, hourMs, isOver, yearMs } from './days.js'
 
-/** @import { Clocks, Form, Slip, Store } from './store.js' */
+/** @import { Clocks, Form, Opening, Slip, Store } from './store.js' */
 /**
  * @typedef {{sha256: string, offset: number}} Wanted
  * @typedef {{id: string, state: Form['state'] | 'unknown', reason?: string, held: boolean, wanted?: Wanted[],
- *   erased?: boolean, missed?: boolean, foreign?: boolean}} Status
+ *   erased?: boolean, missed?: boolean, foreign?: boolean, fate?: Form['fate']}} Status
  */
 
 /** A request and its answer stay within about a second at 40 kbit/s. */
@@ -25,7 +25,7 @@ class Refusal extends Error {
 
 /** Returns the refusal if it concerns only what was sent, and throws the error if it would stop anything else too. */
 function ownRefusal(/** @type {unknown} */ error) {
-  // A member of 1.3.0 answers a correction with 405.
+  // A member of 1.3.0 answers a correction or an opening with 405.
   if (error instanceof Refusal && [400, 403, 405, 409, 413, 500, 507].includes(error.status)) return error
   throw error
 }
@@ -35,6 +35,9 @@ export const isOnItsWay = ({ state }) => state === 'phone' || state === 'provinc
 
 /** Returns why he must telephone about a form, or ''. @param {Form} form */
 export const alarmOf = (form) => (isOnItsWay(form) && form.content && form.content.alarm) || ''
+
+/** Reports whether a slip shows a request. @param {Slip} slip @param {string | undefined} id */
+export const isOpen = ({ questions = [] }, id) => questions.some((request) => request.id === id)
 
 export class Sender {
   /**
@@ -103,7 +106,8 @@ export class Sender {
 
   /** Makes the most urgent request, and returns false if there is none. It looks again each time, for new forms. */
   async step() {
-    const [all, { slip, scanned, askedTo = 0 }] = await this.store.run((t) => Promise.all([t.forms(), t.settings()]))
+    const [all, settings] = await this.store.run((t) => Promise.all([t.forms(), t.settings()]))
+    const { slip, scanned, opened = [], askedTo = 0 } = settings
     if (scanned && !this.done.has(scanned)) return this.checkScanned(scanned)
     if (!slip) return false
     const saved = all.filter(({ state }) => state !== 'draft')
@@ -112,16 +116,19 @@ export class Sender {
     // Asking first shows that the link is up, so a form stays open to correction while there is no signal.
     const [first] = unsent
     if (first) return this.unknown.has(first.id) ? this.sendText(slip, first.id) : this.askStates(slip, unsent)
-    const unasked = forms.filter(
-      ({ id, name, heldAt }) => (!heldAt || (name && !this.entered.has(id))) && !this.done.has(id),
-    )
+    // Nothing more becomes of an answer that the office holds, until its request leaves the slip.
+    const mayChange = (/** @type {Form} */ { id, kind, hamlet, etag }) =>
+      hamlet ? etag !== slip.etag && !isOpen(slip, kind) : !this.entered.has(id)
+    const unasked = forms.filter((form) => (!form.heldAt || (form.name && mayChange(form))) && !this.done.has(form.id))
     if (unasked.length > 0) return this.askStates(slip, unasked)
     if (!this.done.has('slip')) return this.renew(slip)
+    const opening = opened.find(({ form }) => !this.done.has(form))
+    if (opening) return this.sendOpening(slip, opening)
     for (const { id } of forms) {
       const [photo] = this.wanted.get(id) || []
       if (photo) return this.sendPiece(slip, id, photo)
     }
-    const resting = saved.filter(({ id }) => !this.done.has(id)).reverse()
+    const resting = saved.filter(({ id, hamlet }) => !hamlet && !this.done.has(id)).reverse()
     if (this.done.has('resting') || (resting.length === 0 && this.done.has('time'))) return false
     // Old forms take turns, so a return arrives however late, and a pass costs the same however many there are.
     const turns = [
@@ -164,24 +171,50 @@ export class Sender {
     }
   }
 
-  /** Returns what a slip offers, or undefined if `etag` is still current. @param {string} key */
-  async fetchSlip(key, etag = '') {
+  /**
+   * Returns what a slip offers. A member of 1.3.0 says nothing of requests, so the known ones stay, with their date.
+   * @param {string} key
+   * @param {Slip} [known]
+   * @returns {Promise<Slip>}
+   */
+  async fetchSlip(key, known) {
+    const etag = known ? known.etag : ''
     /** @type {{body: Slip, response: Response}} */
     const { body, response } = await this.call(key, 'slip', {
       method: 'GET',
       headers: etag ? { 'If-None-Match': etag } : {},
     })
-    return response.ok ? { ...body, key, etag: response.headers.get('ETag') || '' } : undefined
+    const news = response.headers.get('X-News')
+    const slip = { ...known, ...body, key, etag: response.ok ? response.headers.get('ETag') || '' : etag }
+    return news ? { ...slip, newsMs: Number(news) } : slip
   }
 
-  /** @param {Slip} slip */
-  async renew({ key, etag }) {
-    const slip = await this.fetchSlip(key, etag)
+  /** @param {Slip} known */
+  async renew(known) {
+    const slip = await this.fetchSlip(known.key, known)
     await this.store.run(async (t) => {
       const present = (await t.settings()).slip
-      if (slip && present && present.key === key) await t.set({ slip })
+      if (present && present.key === slip.key) await t.set({ slip })
     })
     this.done.add('slip')
+    return true
+  }
+
+  /** An opening that is refused is tried again while its request is open. @param {Slip} slip @param {Opening} opening */
+  async sendOpening(slip, { form, hamlet, atMs }) {
+    let isOwed = false
+    try {
+      if (hamlet === slip.hamlet_code) await this.call(slip.key, `openings/${form}?at=${atMs}`, { method: 'PUT' })
+    } catch (error) {
+      ownRefusal(error)
+      isOwed = isOpen(slip, form)
+    }
+    if (isOwed) this.done.add(form)
+    else
+      await this.store.run(async (t) => {
+        const { opened = [] } = await t.settings()
+        await t.set({ opened: opened.filter((one) => one.form !== form || one.hamlet !== hamlet) })
+      })
     return true
   }
 
@@ -190,7 +223,7 @@ export class Sender {
     try {
       const slip = await this.fetchSlip(key)
       const [forms, { slip: old }] = await this.store.run((t) => Promise.all([t.forms(), t.settings()]))
-      const isForeign = slip && old && (slip.commune !== old.commune || slip.hamlet_code !== old.hamlet_code)
+      const isForeign = old && (slip.commune !== old.commune || slip.hamlet_code !== old.hamlet_code)
       this.scanTrouble = ''
       this.foreign = isForeign && forms.some(({ heldAt }) => !heldAt) ? slip : undefined
       if (!this.foreign) await this.settleScan(slip)
@@ -212,11 +245,11 @@ export class Sender {
   }
 
   /** @param {Slip} slip @param {Form[]} forms */
-  async askStates({ key }, forms, most = idsPerRequest) {
+  async askStates({ key, etag }, forms, most = idsPerRequest) {
     const ids = forms.slice(0, most).map(({ id }) => id)
     /** @type {{body: {now_ms: number, forms: Status[]}}} */
     const { body } = await this.call(key, 'status', { method: 'POST', body: JSON.stringify({ ids }) })
-    await this.note(body.forms, body.now_ms)
+    await this.note(body.forms, body.now_ms, etag)
     await this.forgetOld(body.now_ms)
     this.done.add('time')
     for (const id of ids) if (!this.unknown.has(id)) this.done.add(id)
@@ -252,11 +285,11 @@ export class Sender {
     })
   }
 
-  /** @param {Status[]} statuses @param {number} provinceMs */
-  note(statuses, provinceMs) {
+  /** @param {Status[]} statuses @param {number} provinceMs @param {string} etag The slip's. */
+  note(statuses, provinceMs, etag = '') {
     return this.store.run(async (t) => {
       await t.eraseDraftsOf(statuses.filter(({ held, erased }) => held && erased).map(({ id }) => id))
-      for (const { id, state, reason = '', held, wanted, erased, missed, foreign = false } of statuses) {
+      for (const { id, state, reason = '', held, wanted, erased, missed, foreign = false, fate } of statuses) {
         const form = await t.form(id)
         if (!form) continue
         const [before, was] = [JSON.stringify(form), { ...form }]
@@ -270,6 +303,7 @@ export class Sender {
         if (state === 'entered') this.entered.add(id)
         else this.entered.delete(id)
         if (state !== 'unknown') Object.assign(form, { left: true, refused: false, foreign })
+        if (state !== 'unknown' && form.hamlet) Object.assign(form, { fate, etag })
         if (form.state !== was.state) form.takenBack = was.state === 'returned' && form.state === 'office'
         if (held && !form.heldAt && form.content) {
           const { id: kind, title } = form.content.definition
@@ -283,7 +317,7 @@ export class Sender {
           delete form.content
         }
         const isNews = form.state !== was.state || form.reason !== was.reason || (form.stranded && !was.stranded)
-        if (isNews) Object.assign(form, { seen: false, seenAt: undefined })
+        if (isNews || form.fate !== was.fate) Object.assign(form, { seen: false, seenAt: undefined })
         if (JSON.stringify(form) !== before) {
           this.idlePasses = 0
           t.put(form)

@@ -13,13 +13,22 @@
  * @property {string} [group] Fields of one group are folded behind a row of this name.
  * @property {string} [casualty] Whom it counts, if a count above 0 means that he must telephone.
  *
- * @typedef {{id: string, title: string, hint: string, name_field: string, fields: Field[]}} Definition
+ * @typedef {object} Asking What a request of the commune has beside a form's members. Without fields it is a notice.
+ * @property {string} [text]
+ * @property {number} [asked_ms]
+ * @property {number} [due_ms]
+ * @property {string} [hamlet] The code of the hamlet for which he answers. The page adds it.
+ *
+ * @typedef {{id: string, title: string, hint: string, name_field: string, fields: Field[]} & Asking} Definition
  * @typedef {{commune: string, office: string, hamlet_code: string, hamlet: string, phone: string}} Hamlet
- * @typedef {Hamlet & {key: string, etag: string, forms: Definition[]}} Slip
+ * @typedef {{questions?: Definition[], more?: number, newsMs?: number}} News The open requests, as of `newsMs`.
+ * @typedef {Hamlet & News & {key: string, etag: string, forms: Definition[]}} Slip
+ * @typedef {{form: string, hamlet: string, atMs: number}} Opening By the province's clock, or 0 if that is unknown.
  * @typedef {{sha256: string, size: number}} Photo
  * @typedef {{sha256: string, bytes: ArrayBuffer}} Picture
  * @typedef {{name: string, label: string, value: string}} Answer
- * @typedef {{form: string, name: string, written_ms: number, answers: Answer[], photos: Photo[]}} Body
+ * @typedef {{form: string, name: string, written_ms: number, answers: Answer[], photos: Photo[],
+ *   hamlet?: string, replaces?: string[]}} Body
  *
  * @typedef {object} Content What is forgotten some time after the office holds the form.
  * @property {Definition} definition As it was when he began, so that a later change of it loses nothing.
@@ -41,6 +50,9 @@
  * @property {string} [title] Of its definition, once the office holds it.
  * @property {string} [kind] The ID of that definition. The page of 1.3.0 kept only the title.
  * @property {string | undefined} [corrects] As in its content, once it is saved.
+ * @property {string} [hamlet] Only an answer to a request has it, and its `kind`, from its first write.
+ * @property {'late' | 'withdrawn' | undefined} [fate] An answer came after the closing, or its request was withdrawn.
+ * @property {string} [etag] The slip's, when the province last told an answer's fate.
  * @property {boolean} [left] It may have reached the province, so it can no longer be changed.
  * @property {boolean} [refused] The province has answered that it can't take it.
  * @property {string} [reason] Why the office has returned it.
@@ -59,6 +71,7 @@
  * @property {string | undefined} [scanned] The key of a slip that hasn't replaced the present one yet.
  * @property {boolean} [welcomed] He has been shown how to get the icon.
  * @property {Clocks} [clocks] When the province has last told the time.
+ * @property {Opening[]} [opened] Those that the province hasn't been told of.
  * @property {number} [askedTo] The order of the old form that was asked about last.
  */
 
@@ -162,6 +175,13 @@ class Transaction {
     for (const form of await this.forms()) if (ids.includes(form.id)) this.put({ ...form, seen: true })
   }
 
+  /** @param {Opening} opening */
+  async noteOpened(opening) {
+    const { opened = [] } = await this.settings()
+    if (!opened.some(({ form, hamlet }) => form === opening.form && hamlet === opening.hamlet))
+      await this.set({ opened: [...opened, opening] })
+  }
+
   async settings() {
     /** @type {Settings | undefined} */
     const stored = await resultOf(this.settingStore.get(0))
@@ -226,6 +246,9 @@ function withNewFields(old, today) {
   today.fields.forEach((field, i) => fields.some(({ name }) => name === field.name) || fields.splice(i, 0, field))
   return { ...old, fields }
 }
+
+/** The province takes no more. */
+const mostReplaced = 100
 
 /** One tab's copy of a form that is being written. */
 export class Draft {
@@ -331,6 +354,8 @@ export class Draft {
     const order = Math.max(0, ...all.map((form) => form.order)) + 1
     /** @type {Form} */
     const form = { id, order, revision: this.revision + 1, name: this.name(), state: 'draft', content }
+    const { id: kind, hamlet } = content.definition
+    if (hamlet) Object.assign(form, { kind, hamlet })
     if (id !== this.id || !has('photos')) t.setPictures(id, this.pictures)
     if (finished) {
       const { answers, written_ms, alarm } = finished
@@ -339,7 +364,14 @@ export class Draft {
       // Another tab may have corrected the same form, and two corrections must not stand side by side.
       for (const other of all)
         if (corrects && other.corrects === corrects && (await t.form(other.id))) corrects = other.id
-      const body = { form: content.definition.id, name: form.name, written_ms, answers, photos }
+      /** @type {Body} */
+      const body = { form: kind, name: form.name, written_ms, answers, photos }
+      if (hamlet) {
+        // A hamlet counts once, so an answer replaces all earlier ones, whichever of them arrive.
+        const earlier = (await t.forms()).filter((other) => other.kind === kind && other.state !== 'draft')
+        Object.assign(body, { hamlet, replaces: earlier.slice(-mostReplaced).map((other) => other.id) })
+        for (const other of earlier) if (other.hamlet === hamlet) corrects = other.id
+      }
       Object.assign(form, { state: 'phone', corrects, content: { ...content, body, alarm } })
     }
     t.put(form)

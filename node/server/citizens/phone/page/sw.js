@@ -13,6 +13,7 @@ const files = [
   'editor.js',
   'forms.js',
   'photos.js',
+  'requests.js',
   'sender.js',
   'store.js',
   'manifest.json',

@@ -32,6 +32,20 @@ export const fullDamage: Definition = {
   ],
 }
 
+export const cattle: Definition = {
+  id: 'question:1',
+  title: 'Gia súc chết rét',
+  text: 'Đếm <b>trâu</b>, bò.',
+  hint: '',
+  name_field: '',
+  asked_ms: Date.UTC(2027, 0, 4, 0, 15),
+  due_ms: Date.UTC(2027, 0, 5, 10),
+  fields: [
+    { name: '1', label: 'Trâu chết', type: 'number', unit: 'con' },
+    { name: '2', label: 'Bò chết', type: 'number', unit: 'con' },
+  ],
+}
+
 type Received = Omit<Status, 'id'> & { body: Body; corrects: string | undefined; photos: Record<string, number[]> }
 
 const answer = (status: number, body: unknown, headers = {}) => new Response(JSON.stringify(body), { status, headers })
@@ -42,7 +56,14 @@ export class Province {
   /** Each slip's hamlet, or 'withdrawn'. */
   slips: Record<string, string> = { first: 'A' }
   definitions = [damage]
-  /** The requests that have arrived: 'slip', 'status', 'text NAME' or 'photo NAME'. */
+  questions: Definition[] = []
+  more = 0
+  /** Up to when it has heard from the office. */
+  newsMs = this.nowMs
+  /** It answers as a member of 1.3.0 does. */
+  isOld = false
+  openings: string[] = []
+  /** The requests that have arrived: 'slip', 'status', 'openings', 'text NAME' or 'photo NAME'. */
   log: string[] = []
   /** Lets a test lose a request or its answer, or answer in the province's place. */
   link: (path: string) => 'request lost' | 'answer lost' | Response | undefined = () => undefined
@@ -70,14 +91,25 @@ export class Province {
     if (hamlet === 'withdrawn') return answer(410, { error: 'withdrawn' })
     const [kind = '', id = '', part, last, offset] = path.split(/\/|\?offset=/)
     if (kind !== 'forms') this.log.push(kind)
-    if (kind === 'slip') return answer(200, { commune: '1', hamlet_code: hamlet, hamlet, forms: this.definitions })
+    if (kind === 'slip') return this.describe(hamlet, new Headers(headers).get('If-None-Match'))
+    if (this.isOld && (kind === 'openings' || part === 'corrects')) return new Response('', { status: 405 })
+    if (kind === 'openings') return answer(200, { count: this.openings.push(`${hamlet} ${id}`) })
     if (part === 'photos') return this.takePiece(id, last ?? '', Number(offset), body as ArrayBuffer)
     const sent = JSON.parse(body as string) as Body & { ids: string[] }
     if (kind === 'status') return answer(200, { now_ms: this.nowMs, forms: sent.ids.map((id) => this.status(id)) })
+    if (this.isOld && sent.form.startsWith('question:')) return answer(400, { error: 'invalid' })
     this.log.push(`text ${sent.name}`)
     if (!this.forms.has(id))
       this.forms.set(id, { body: sent, corrects: last, state: 'province', held: false, photos: {} })
     return answer(200, this.status(id))
+  }
+
+  private describe(hamlet: string, known: string | null) {
+    const news = this.isOld ? {} : { questions: this.questions, more: this.more }
+    const slip = { commune: '1', office: 'UBND xã Mẫu', hamlet_code: hamlet, hamlet, forms: this.definitions, ...news }
+    const ETag = encodeURIComponent(JSON.stringify(slip))
+    const headers = { ETag, ...(this.isOld ? {} : { 'X-News': String(this.newsMs) }) }
+    return known === ETag ? new Response(null, { status: 304, headers }) : answer(200, slip, headers)
   }
 
   private takePiece(id: string, sha256: string, offset: number, piece: ArrayBuffer) {
@@ -92,7 +124,8 @@ export class Province {
 
   private status(id: string): Status {
     const form = this.forms.get(id)
-    if (form === undefined) return { id, state: 'unknown', held: false, wanted: [] }
+    if (form === undefined || (this.isOld && form.body.hamlet !== undefined))
+      return { id, state: 'unknown', held: false, wanted: [] }
     const wanted = form.body.photos
       .map(({ sha256, size }) => ({ sha256, size, offset: form.photos[sha256]?.length ?? 0 }))
       .filter(({ size, offset }) => offset < size)
@@ -121,6 +154,7 @@ export async function openPhone() {
     store,
     clock,
     sender,
+    newId,
     newTab,
     send: () => sender.run(() => undefined),
     scan: (scanned: string) => store.run((t) => t.set({ scanned })),
