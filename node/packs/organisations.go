@@ -24,7 +24,7 @@ var (
 	//go:embed commune/84-province-rules.yaml commune/85-days.yaml commune/86-acts.yaml commune/90-code-items.yaml
 	//go:embed commune/72-templates.yaml commune/86-erasures.yaml commune/86-passwords.yaml commune/86-office-sheet.yaml
 	//go:embed commune/74-certificates.yaml commune/86-clock.yaml commune/89-twins.yaml commune/89-books.yaml
-	//go:embed commune/76-law.yaml
+	//go:embed commune/76-law.yaml commune/89-backlogs.yaml
 	//go:embed commune/44-directives.yaml commune/70-reports.yaml commune/73-province-templates.yaml
 	//go:embed commune/74-dispatch.yaml commune/75-province-certificates.yaml commune/84-province-registers.yaml
 	//go:embed commune/86-blocks.yaml commune/86-restricted.yaml commune/86-revocations.yaml commune/87-asks.yaml

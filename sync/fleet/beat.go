@@ -54,8 +54,9 @@ const (
 
 // Generation is what this program reports in its heartbeats. Raise it with each new kind of request or rule, so that a
 // province can name the machines that won't understand it. Programs that report 0 answer no requests for checks,
-// those below 2 count no clock hours, and those below 3 ignore rules that replace procedures or concern attestations.
-const Generation = 3
+// those below 2 count no clock hours, those below 3 ignore rules that replace procedures or concern attestations, and
+// those below 4 report no backlogs.
+const Generation = 4
 
 // VersionMax is the longest version string in a heartbeat, in bytes.
 const VersionMax = 16

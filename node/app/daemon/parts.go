@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/machine/accounts/passwords"
 	"github.com/vungxa/vungxa/node/machine/maintenance"
 	"github.com/vungxa/vungxa/node/machine/updates"
+	"github.com/vungxa/vungxa/node/office/directives"
 	"github.com/vungxa/vungxa/node/office/dossiers/cash"
 	"github.com/vungxa/vungxa/node/office/dossiers/reception/receptionapi"
 	"github.com/vungxa/vungxa/node/office/dossiers/slips/slipcode"
@@ -19,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/office/registers/books"
 	"github.com/vungxa/vungxa/node/office/registers/dedupe"
+	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/office/reports/reportsapi"
 	"github.com/vungxa/vungxa/node/office/scores"
 	"github.com/vungxa/vungxa/node/peers/joining/setup"
@@ -134,6 +136,8 @@ func (d *Daemon) partList() part.List {
 		part.Wired(province, d.provinceHandoutsPart),
 		part.Wired(province, d.newStaffProposals),
 		part.Wired(province, d.newNextSteps),
+		part.Plain(province, workflow.ProvinceQueues),
+		part.Plain(province, directives.ProvinceQueue),
 		part.Wired(province, d.newBenefitCounts).If(d.packHas("benefit_counts")),
 		part.Wired(province, d.newScoreCounts).If(d.packHas(scores.StepsCollection)),
 		part.Wired(province, d.openData).If(servesCitizens),
@@ -170,6 +174,8 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.newPosters).If(hasPosters),
 		part.Wired(office, d.heartbeats.OfficePart),
 		part.Wired(office, d.newOfficeAsks),
+		part.Plain(office, workflow.OfficeQueues),
+		part.Wired(office, d.backlogsPart),
 
 		// Between a province and the centre.
 		part.Wired(province, d.newUplink).If(hasCentre),

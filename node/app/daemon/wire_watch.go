@@ -24,7 +24,7 @@ func (d *Daemon) newWatch() *monitor.Service {
 			}
 			return err
 		},
-		Unusable: d.outdatedMachines().Count, Dangers: d.dangersAtServer(),
+		Unusable: d.outdatedMachines().Count, Dangers: d.dangersAtServer(), Queues: d.queueSources,
 		ExpectingEntries: func() (map[string]string, error) {
 			if d.roadmap == nil {
 				return nil, nil

@@ -73,13 +73,10 @@ func (d *Daemon) newMeanings() *portal.Meanings {
 }
 
 func (d *Daemon) newInboxRoutes() inboxapi.Handlers {
-	h := inboxapi.Handlers{
+	return inboxapi.Handlers{
 		Workspace: d.workspace, Unfiltered: d.engine, Stuck: func() []inboxapi.Stuck { return d.Info().Stuck },
+		Findings: d.findingRules(),
 	}
-	for _, p := range d.parts {
-		h.Findings = append(h.Findings, p.Findings...)
-	}
-	return h
 }
 
 func (d *Daemon) newExportRoutes() exports.Handlers {

@@ -82,16 +82,18 @@ const (
 	SoleKey        Code = "sole-key"
 	FounderLeads   Code = "founder-leads"
 
-	Emergency        Code = "emergency"
-	HamletDanger     Code = "hamlet-danger"
-	UrgentOverdue    Code = "urgent-overdue"
-	ReportOverdue    Code = "report-overdue"
-	DirectiveOverdue Code = "directive-overdue"
-	TasksOverdue     Code = "directive-unfinished"
-	Crashes          Code = "crashes"
-	Allowance        Code = "allowance"
-	ManyDeleted      Code = "many-deleted"
-	OwnDaysOff       Code = "own-days-off"
+	Emergency          Code = "emergency"
+	HamletDanger       Code = "hamlet-danger"
+	UrgentOverdue      Code = "urgent-overdue"
+	ReportOverdue      Code = "report-overdue"
+	DirectiveOverdue   Code = "directive-overdue"
+	TasksOverdue       Code = "directive-unfinished"
+	Backlog            Code = "backlog"
+	BacklogsUnreported Code = "backlogs-unreported"
+	Crashes            Code = "crashes"
+	Allowance          Code = "allowance"
+	ManyDeleted        Code = "many-deleted"
+	OwnDaysOff         Code = "own-days-off"
 )
 
 // Unknown stands for the troubles that only a later program declares.

@@ -380,6 +380,10 @@ var All = append([]Trouble{
 		Text:     text("một chỉ đạo còn việc chưa xong", "a directive has open tasks"),
 		Detailed: text("chỉ đạo “{name}” còn {n} việc chưa xong", "the directive “{name}” has open tasks ({n})"),
 		Advice:   remindOfDirective},
+	{Code: Backlog, Gravity: Advisory, Mender: Officer, Topic: OfQueue,
+		Text: text("có việc đã chờ quá lâu", "something has waited too long"),
+		Advice: text("Hãy gọi hỏi xã có vướng gì không. Số này tính đến lần đồng bộ gần nhất.",
+			"Call and ask whether something is in the way. This is as of the last sync.")},
 	{Code: ManyDeleted, Gravity: Advisory, Mender: Province, Topic: OfDeletions, Step: Seen,
 		Text:     text("nhiều việc chưa xong được xóa trong một ngày", "many open records were deleted in one day"),
 		Detailed: text("{n} việc chưa xong được xóa trong một ngày", "{n} open records were deleted in one day"),
@@ -391,6 +395,10 @@ var All = append([]Trouble{
 			"the office has {n} days off of its own in {name}"),
 		Advice: text("Ngày nghỉ làm lùi hạn giải quyết. Có thể xã nghỉ vì thiên tai hoặc lễ hội.",
 			"Days off move deadlines back. The office may have closed for a storm or a festival.")},
+	{Code: BacklogsUnreported, Gravity: Advisory, Mender: Province, Topic: OfProgram,
+		Text: text("xã chưa báo được việc tồn đọng", "the office doesn't report its backlogs"),
+		Advice: text("Máy chính chạy phiên bản cũ, nên tỉnh chỉ thấy một phần việc đang chờ ở xã. Hãy cập nhật máy đó.",
+			"Its main machine runs an older release, so the province sees only a part of what waits there. Update it.")},
 	{Code: Allowance, Gravity: Advisory, Mender: Administrator, Topic: OfProgram,
 		Text: text("tệp chờ vì hạn mức dữ liệu", "files wait because of the data allowance"),
 		Advice: text("Xã đã dùng gần hết hạn mức dữ liệu di động, nên tệp đính kèm và bản cập nhật chờ tháng sau hoặc "+
@@ -409,3 +417,7 @@ var All = append([]Trouble{
 		Advice: text("Hãy gọi hỏi xem xã có quay lại dùng sổ giấy không, và đang vướng ở đâu.",
 			"Call and ask whether the office has gone back to paper, and what is in its way.")},
 }, checklist...)
+
+// ReportedDaily replaces the advice of a [Backlog] that the office has counted itself.
+var ReportedDaily = text("Hãy gọi hỏi xã có vướng gì không. Xã báo số này mỗi ngày một lần, nên có thể việc đã xong hôm nay.",
+	"Call and ask whether something is in the way. The office reports this once a day, so it may have been done today.")

@@ -40,6 +40,7 @@ const (
 	OfUrgentWork Topic = "urgent"
 	OfReport     Topic = "report"
 	OfDirective  Topic = "directive"
+	OfQueue      Topic = "queue"
 	OfDeletions  Topic = "deleted"
 	OfCalendar   Topic = "calendar"
 )

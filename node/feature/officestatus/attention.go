@@ -21,7 +21,7 @@ type AttentionItem struct {
 	Kind    string    `json:"kind" doc:"A trouble's code. Later versions add more."`
 	Gravity string    `json:"gravity" enum:"failed,warning,advisory"`
 	Rank    int       `json:"rank" doc:"The lower, the more urgent."`
-	Topic   string    `json:"topic" enum:"machine,office,urgent,report,directive,deleted,calendar"`
+	Topic   string    `json:"topic" enum:"machine,office,urgent,report,directive,queue,deleted,calendar"`
 	Step    string    `json:"step" enum:"call,remind,seen" doc:"seen: it is a fact that may have a good reason."`
 	Text    node.Text `json:"text"`
 	Advice  node.Text `json:"advice"`

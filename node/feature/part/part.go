@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/loop"
 	"github.com/vungxa/vungxa/node/feature/findings"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/sync/hub"
 )
@@ -41,6 +42,8 @@ type Part struct {
 	Findings []findings.Rule
 	// Counted, unless nil, takes the place of Findings where only their records are needed, as beside a figure.
 	Counted []findings.Rule
+	// Queues list what waits for somebody at an office. The province names those that have waited too long.
+	Queues []queues.Source
 
 	// Open acquires what the feature needs to run, such as a listener. If it fails, it releases what it has acquired.
 	Open func() error

@@ -6,7 +6,10 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/downlink"
+	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/facts"
 	"github.com/vungxa/vungxa/node/records/fields"
@@ -22,6 +25,7 @@ type Outstanding struct {
 	Text         string
 	DeadlineMS   int64
 	RemindedMS   int64
+	MadeMS       int64
 	Acknowledged bool
 	OpenTasks    int // without restricted ones
 }
@@ -60,6 +64,25 @@ func ListOutstanding(ctx context.Context, e *engine.Engine, pack *schema.Pack) (
 	return all, err
 }
 
+var unacknowledged = queues.Queue{
+	ID: "directives", Days: 5, Name: node.Text{VI: "Chỉ đạo của tỉnh chưa được nhận", EN: "Unacknowledged directives"},
+}
+
+// ProvinceQueue declares the directives that a commune hasn't acknowledged. Those past their deadline have lines of
+// their own.
+func ProvinceQueue(env part.Env) part.Part {
+	source := func(ctx context.Context, add func(queues.Item)) error {
+		all, err := ListOutstanding(ctx, env.Unfiltered, env.Pack())
+		for _, d := range all {
+			if !d.Acknowledged && (d.DeadlineMS == 0 || d.DeadlineMS > env.Now().UnixMilli()) {
+				add(queues.Item{Queue: unacknowledged, Scope: downlink.ScopeOf(d.Commune), SinceMS: d.MadeMS})
+			}
+		}
+		return err
+	}
+	return part.Part{Name: "directives' queue", Queues: []queues.Source{source}}
+}
+
 func standingCopies(e *engine.Engine) (map[crdt.RecordID]Outstanding, error) {
 	read := func(only []crdt.RecordID, add func(crdt.RecordID, Outstanding)) error {
 		var records fields.Records = e
@@ -72,7 +95,7 @@ func standingCopies(e *engine.Engine) (map[crdt.RecordID]Outstanding, error) {
 				add(p.ID, Outstanding{
 					Record: p.ID, Commune: downlink.CommuneOf(p.Scope), Text: common.Text.Get(v),
 					DeadlineMS: common.DeadlineMS.Get(v), Acknowledged: common.AcknowledgedMS.Has(v),
-					RemindedMS: ofProvince.RemindedMS.Get(v),
+					RemindedMS: ofProvince.RemindedMS.Get(v), MadeMS: p.MadeMS,
 				})
 			}
 		}

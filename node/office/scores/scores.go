@@ -28,6 +28,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/feature/findings"
 	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/feature/roster"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/records/schema"
@@ -68,7 +69,7 @@ type Province struct {
 func (o *Office) Part() part.Part {
 	p := part.Part{Name: "scores"}
 	if _, keeps := o.Pack().Collection(storedSteps.Name()); keeps { // The Party committee and the Front don't.
-		p.Findings = []findings.Rule{o.contested}
+		p.Findings, p.Queues = []findings.Rule{o.contested}, []queues.Source{o.waitingSheets}
 	}
 	return p
 }

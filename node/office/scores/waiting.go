@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/records/engine"
 )
@@ -43,12 +45,8 @@ func (o *Office) Waiting(ctx context.Context, caller route.Caller, _ *struct{}) 
 		if err != nil {
 			return waiting, err
 		}
-		steps, sheets, all := map[string][]step{}, 0, 0
-		for _, v := range views {
-			officer, record := sheetOf(v.Values).officer, engine.Placed{ID: v.ID, MadeMS: v.CreatedMS, Values: v.Values}
-			steps[officer] = append(steps[officer], stepOf(record))
-		}
-		for officer, ofSheet := range steps {
+		sheets, all := 0, 0
+		for officer, ofSheet := range stepsByOfficer(views) {
 			if s.judges(who, officer) && replay(ofSheet).status() == submitted {
 				all++
 				sheets += count(s.isAwaited(who, officer, o.today()))
@@ -70,6 +68,36 @@ func (o *Office) Waiting(ctx context.Context, caller route.Caller, _ *struct{}) 
 		}
 	}
 	return waiting, nil
+}
+
+func stepsByOfficer(views []*engine.View) map[string][]step {
+	steps := map[string][]step{}
+	for _, v := range views {
+		officer, record := sheetOf(v.Values).officer, engine.Placed{ID: v.ID, MadeMS: v.CreatedMS, Values: v.Values}
+		steps[officer] = append(steps[officer], stepOf(record))
+	}
+	return steps
+}
+
+var sheetsQueue = queues.Queue{
+	ID: "score-sheets", Days: 10, Name: node.Text{VI: "Phiếu chấm điểm chờ xác nhận", EN: "Score sheets not confirmed"},
+}
+
+// waitingSheets lists the submitted sheets of the recent periods, without whose they are.
+func (o *Office) waitingSheets(ctx context.Context, add func(queues.Item)) error {
+	for _, name := range o.recentPeriods() {
+		p, _ := parsePeriod(name) // It has just been formatted.
+		views, err := searchAll(ctx, o.Unfiltered, ownStepsQuery(p))
+		if err != nil {
+			return err
+		}
+		for _, ofSheet := range stepsByOfficer(views) {
+			if st := replay(ofSheet); st.status() == submitted {
+				add(queues.Item{Queue: sheetsQueue, Scope: o.Scope, SinceMS: st.submission.record.MadeMS})
+			}
+		}
+	}
+	return nil
 }
 
 // change sums up what heads have changed. Its key covers all such steps, since an early one may arrive last.

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/base/trouble"
 	"github.com/vungxa/vungxa/node/feature/officestatus"
 	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
 	"github.com/vungxa/vungxa/node/office/reports"
@@ -33,11 +34,14 @@ type Attention struct {
 	ExpectingEntries func() (map[string]string, error)
 	// Dangers lists what hamlets have sent. It is nil on a server that takes no forms from them.
 	Dangers func() ([]hamletforms.HamletDanger, error)
+	// Queues returns the sources of the queues that this server counts itself. It may be nil.
+	Queues func() []queues.Source
 
 	mu        sync.Mutex // guards the rest, and is held while the sources are read
 	reports   *reports.Desk
 	owed      memo.Cache[minutely, []reports.Owed]
 	urgent    memo.Cache[uint64, []reports.Emergency]
+	backlogs  memo.Cache[uint64, map[crdt.Scope][]queues.Backlog]
 	reached   map[crdt.RecordID]bool // the copies of reports and directives that their offices have signed for
 	ownDays   memo.Cache[uint64, []unusual]
 	staff     memo.Cache[uint64, map[crdt.Scope][]engine.Placed]
@@ -75,6 +79,7 @@ func (a *Attention) Add(ctx context.Context, facts Facts, offices []officestatus
 	// The centre has no records of the communes, and provinces pass its directives on without acknowledging them.
 	if a.Level == level.Province {
 		sources = append(sources, a.addDirectives, a.addEmergencies, a.addDangers, a.addUrgent, a.addUnusual, a.addAdvice)
+		sources = append(sources, a.addBacklogs)
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()

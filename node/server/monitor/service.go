@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/base/places/level"
 	"github.com/vungxa/vungxa/node/feature/officestatus"
 	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/machine/heartbeat"
 	"github.com/vungxa/vungxa/node/machine/heartbeat/lastseen"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
@@ -53,9 +54,10 @@ type ServiceConfig struct {
 	Unusable func(Facts) (map[crdt.Device]int, error)
 	// MajorityLost reports whether this member can't reach most of the province's members.
 	MajorityLost func() bool
-	// ExpectingEntries and Dangers are for [Attention].
+	// ExpectingEntries, Dangers and Queues are for [Attention].
 	ExpectingEntries func() (map[string]string, error)
 	Dangers          func() ([]hamletforms.HamletDanger, error)
+	Queues           func() []queues.Source
 }
 
 // Service monitors a server's offices, by their heartbeats and by their records.
@@ -71,7 +73,7 @@ type Service struct {
 func NewService(cfg ServiceConfig) *Service {
 	s := &Service{cfg: cfg, attention: &Attention{
 		Env: cfg.Env, Level: level.Province, Store: cfg.Store, ExpectingEntries: cfg.ExpectingEntries,
-		Dangers: cfg.Dangers, Practice: cfg.Practice,
+		Dangers: cfg.Dangers, Queues: cfg.Queues, Practice: cfg.Practice,
 	}}
 	if cfg.AtCentre {
 		s.attention.Level = level.Centre

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/records/engine"
 )
@@ -18,10 +19,32 @@ type DispatchArrivals struct {
 // namedArrivals is how many of the waiting documents are named.
 const namedArrivals = 5
 
-// Arrivals returns the documents that wait for the clerk. A withdrawal leaves the addressee's record as it is, so each
-// one's notice is looked for.
+// Arrivals returns the documents that wait for the clerk.
 func (s *Service) Arrivals(ctx context.Context, caller route.Caller) (DispatchArrivals, error) {
 	arrivals := DispatchArrivals{First: []DispatchRecord{}}
+	err := s.eachArrival(ctx, caller.Records.Search, func(v *engine.View) {
+		if arrivals.Total++; arrivals.Total <= namedArrivals {
+			arrivals.First = append(arrivals.First, incomingRecord(v))
+		}
+	})
+	return arrivals, err
+}
+
+var arrivalsQueue = queues.Queue{
+	ID: "arrivals", Days: 3, Name: node.Text{VI: "Văn bản gửi đến chưa vào sổ", EN: "Delivered documents not registered"},
+}
+
+func (s *Service) waitingArrivals(ctx context.Context, add func(queues.Item)) error {
+	return s.eachArrival(ctx, s.Unfiltered.Search, func(v *engine.View) {
+		add(queues.Item{Queue: arrivalsQueue, Scope: v.Scope, SinceMS: v.CreatedMS, Collection: v.Collection, Record: v.ID})
+	})
+}
+
+// eachArrival calls f with the documents that wait, the oldest first. A withdrawal leaves the addressee's record as it
+// is, so each one's notice is looked for.
+func (s *Service) eachArrival(
+	ctx context.Context, search func(context.Context, engine.Query) (engine.Page, error), f func(*engine.View),
+) error {
 	query := engine.Query{
 		Collection: incoming.Name(), Scope: s.Scope, SortField: incoming.Received.Name(), Limit: engine.MaxPage,
 		Filters: []engine.Filter{
@@ -32,23 +55,20 @@ func (s *Service) Arrivals(ctx context.Context, caller route.Caller) (DispatchAr
 		},
 	}
 	for {
-		page, err := caller.Records.Search(ctx, query)
+		page, err := search(ctx, query)
 		if err != nil {
-			return arrivals, err
+			return err
 		}
 		for _, v := range page.Items {
 			d, _ := deliveryOf(v.Scope, v.Values)
 			if withdrawn, err := s.isTold(d, recallWithdrawn); err != nil {
-				return arrivals, err
-			} else if withdrawn {
-				continue
-			}
-			if arrivals.Total++; arrivals.Total <= namedArrivals {
-				arrivals.First = append(arrivals.First, incomingRecord(v))
+				return err
+			} else if !withdrawn {
+				f(v)
 			}
 		}
 		if query.Cursor = page.Next; page.Next == "" {
-			return arrivals, nil
+			return nil
 		}
 	}
 }

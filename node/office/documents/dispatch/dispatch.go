@@ -43,6 +43,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/office/overview"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/storage/attach"
@@ -77,7 +78,7 @@ const relayEvery = 3 * time.Second
 
 // Part returns what the feature adds to a node.
 func (s *Service) Part() part.Part {
-	p := part.Part{Name: "dispatch"}
+	p := part.Part{Name: "dispatch", Queues: []queues.Source{s.waitingArrivals}}
 	if s.Province != nil {
 		p.Loops = []loop.Loop{{
 			Name: "dispatch.relay", Run: s.Relay, Watch: []string{dispatches.Name()}, Every: relayEvery,

@@ -83,7 +83,7 @@ func (d *Desk) Mark(c *schema.Collection, values map[string]any) *Mark {
 	case state.Dropped:
 		word, _ := c.Dropped(values)
 		return &Mark{Says: word, Done: true}
-	case state.Ended != nil && ready(c, fields.Text(c.StatusField).Get(values)):
+	case state.Ended != nil && IsReady(c, fields.Text(c.StatusField).Get(values)):
 		if n := d.days(*state.Ended, now); n > 0 {
 			return &Mark{Says: node.Text{VI: fmt.Sprintf("Chờ trả %d ngày", n), EN: "Ready for " + days(n)}, Done: true}
 		}

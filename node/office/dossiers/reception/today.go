@@ -103,8 +103,8 @@ func (d *Desk) work(ctx context.Context, who Officer, f figure, limit int) (engi
 	return d.Engine.Work(ctx, w)
 }
 
-// ready reports whether a status means that the result is finished but not yet handed to the citizen.
-func ready(c *schema.Collection, status string) bool {
+// IsReady reports whether a status means that the result is finished but not yet handed to the citizen.
+func IsReady(c *schema.Collection, status string) bool {
 	return c.Clock != nil && slices.Contains(c.KPI.Closed, status) &&
 		slices.ContainsFunc(c.Moves, func(m *schema.Move) bool { return slices.Contains(m.From, status) })
 }
@@ -116,7 +116,7 @@ func (d *Desk) results(ctx context.Context, who Officer, limit int) (all engine.
 			continue
 		}
 		for _, status := range c.KPI.Closed {
-			if !ready(c, status) {
+			if !IsReady(c, status) {
 				continue
 			}
 			page, err := d.firstOf(ctx, limit, engine.Query{

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/base/memo"
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/overview"
 	"github.com/vungxa/vungxa/node/office/reports"
@@ -52,12 +53,14 @@ type HamletDangers struct {
 	Hamlets []HamletDanger `json:"hamlets" nullable:"false"`
 }
 
-// Part returns the office's loop that notes which forms its disaster reports cover.
+// Part returns the office's loop that notes which forms its disaster reports cover, or the province's queue of forms.
 func (d *Dangers) Part() part.Part {
 	p := part.Part{Name: "hamletforms.dangers"}
 	if d.Reports != nil {
 		watched := append([]string{Collection}, notedFrom...)
 		p.Loops = []loop.Loop{{Name: "hamletforms.reported", Run: d.NoteReported, Watch: watched}}
+	} else {
+		p.Queues = []queues.Source{d.waitingForms}
 	}
 	return p
 }
@@ -114,6 +117,33 @@ func (d *Dangers) urgentForms() (index, error) {
 		return rowOf(pack, f.ID, f.Scope, f.Values), true
 	})
 	return newIndex(pack, rows), err
+}
+
+var formsQueue = queues.Queue{
+	ID: "hamlet-forms", Days: 3, Name: node.Text{VI: "Phiếu từ thôn chưa xử lý", EN: "Unsettled forms from hamlets"},
+}
+
+// waitingForms lists the forms that wait for an officer. Those that have yet to reach her aren't her backlog.
+func (d *Dangers) waitingForms(_ context.Context, add func(queues.Item)) error {
+	pack := d.Pack()
+	rows, err := tableOf(d.Unfiltered, "waiting hamlet forms", func(f engine.Placed) (row, bool) {
+		waits := stateOf(f.Values) == stateWaiting && forms.Held.Has(f.Values) && !isErased(f.Values)
+		if f.Forged || !waits && !forms.Corrects.Has(f.Values) {
+			return row{}, false
+		}
+		r := rowOf(pack, f.ID, f.Scope, f.Values)
+		if !waits {
+			r.ReceivedMS = 0 // It only says which form it replaces.
+		}
+		return r, true
+	})
+	x := newIndex(pack, rows)
+	for _, r := range rows {
+		if x.waits(r) {
+			add(queues.Item{Queue: formsQueue, Scope: r.Scope, SinceMS: r.ReceivedMS})
+		}
+	}
+	return err
 }
 
 func (x index) byHamlet() map[place][]row {

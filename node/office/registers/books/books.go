@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/findings"
 	"github.com/vungxa/vungxa/node/feature/notices"
 	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/feature/roster"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/feature/visible"
@@ -43,7 +44,7 @@ type Service struct {
 
 // Part returns what books add to an office's machine.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "books", Findings: []findings.Rule{s.findings}}
+	return part.Part{Name: "books", Findings: []findings.Rule{s.findings}, Queues: []queues.Source{s.waitingBooks}}
 }
 
 // BookMachine is another machine of the office.

@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/jsontype"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
@@ -55,10 +57,27 @@ type BookEntry struct {
 
 // due counts last year's open books. Every page of a leader asks for it, so it reads the index and no whole register.
 func (s *Service) due(ctx context.Context, caller route.Caller, _ *struct{}) (BooksDue, error) {
-	due := BooksDue{Year: s.now().Year() - 1}
 	if s.checkLeader(ctx, caller) != nil || s.Doubted() {
-		return due, nil
+		return BooksDue{Year: s.now().Year() - 1}, nil
 	}
+	return s.stillOpen()
+}
+
+var booksQueue = queues.Queue{
+	ID: "books", Days: 40, Name: node.Text{VI: "Sổ của năm trước chưa khóa", EN: "Last year's books still open"},
+}
+
+func (s *Service) waitingBooks(_ context.Context, add func(queues.Item)) error {
+	due, err := s.stillOpen()
+	newYear := time.Date(due.Year+1, time.January, 1, 0, 0, 0, 0, s.Pack().Zone())
+	for range due.Open {
+		add(queues.Item{Queue: booksQueue, Scope: s.Scope, SinceMS: newYear.UnixMilli()})
+	}
+	return err
+}
+
+func (s *Service) stillOpen() (BooksDue, error) {
+	due := BooksDue{Year: s.now().Year() - 1}
 	all, err := s.Unfiltered.Books()
 	if err != nil {
 		return due, err

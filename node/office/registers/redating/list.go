@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/jsontype"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/records/facts"
 	"github.com/vungxa/vungxa/node/records/fields"
@@ -122,6 +124,36 @@ func (s *Service) Waiting(ctx context.Context, caller route.Caller, _ *struct{})
 		}
 	}
 	return DatesWaiting{}, err
+}
+
+var datesQueue = queues.Queue{
+	ID: "dates", Days: 10,
+	Name: node.Text{VI: "Bản ghi có ngày đáng ngờ chưa được xem", EN: "Records with doubtful dates not looked at"},
+}
+
+func (s *Service) waitingRecords(ctx context.Context, add func(queues.Item)) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	order, saves, err := s.candidates(ctx)
+	if err != nil || len(order) == 0 {
+		return err
+	}
+	// The records' own times are what is in doubt, so they wait since the latest span was noted.
+	noted, err := spans.List(s.cfg.Unfiltered)
+	var sinceMS int64
+	for _, span := range noted {
+		sinceMS = max(sinceMS, span.MadeMS)
+	}
+	for _, name := range order {
+		r, err := s.row(ctx, name, saves[name])
+		if err != nil {
+			return err
+		}
+		if len(r.dates) > 0 {
+			add(queues.Item{Queue: datesQueue, Scope: s.cfg.Scope, SinceMS: sinceMS, Collection: r.c.ID, Record: r.view.ID})
+		}
+	}
+	return err
 }
 
 // visibleRow reads a row, and reports whether it has dates and the caller may read its record.

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/base/loop"
 	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/records/fields"
 )
 
@@ -65,7 +66,7 @@ func New(cfg Config) *Service {
 
 // Part returns what the feature adds to a node.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "redating", Loops: []loop.Loop{{
+	return part.Part{Name: "redating", Queues: []queues.Source{s.waitingRecords}, Loops: []loop.Loop{{
 		Name: "redating.publish", Run: s.Publish, Every: 10 * time.Minute, InStep: true,
 		Changed: []func() <-chan struct{}{s.cfg.Clock.Changed, s.savedUnderSuspicion},
 	}}}

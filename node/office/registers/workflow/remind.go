@@ -127,9 +127,8 @@ func (t terms) reminders(c *schema.Collection, v *engine.View, now int64, holder
 	if state.Overdue {
 		escalate(Overdue, *due)
 	}
-	atCounter := c.Clock != nil && v.Values[c.Work.Department] == nil // a dossier needs no holder there
 	switch accept := after(*received, term.accept); {
-	case holderLeft, c.AssignedField != "" && facts.Holder(c, v.Values) == "" && !atCounter:
+	case holderLeft, isHeldByNobody(c, v.Values):
 		escalate(Nobody, accept)
 	case term.accept > 0 && status == c.Starts && now > accept:
 		escalate(Unaccepted, accept)
@@ -142,6 +141,11 @@ func (t terms) reminders(c *schema.Collection, v *engine.View, now int64, holder
 		all = append(all, Reminder{v, Undated, *received, Holder})
 	}
 	return all, err
+}
+
+func isHeldByNobody(c *schema.Collection, values map[string]any) bool {
+	atCounter := c.Clock != nil && values[c.Work.Department] == nil // A dossier needs no holder there.
+	return c.AssignedField != "" && facts.Holder(c, values) == "" && !atCounter
 }
 
 func isLeader(s staff) bool { return s.leads }

@@ -23,6 +23,7 @@ const icons: Record<AttentionItem['topic'], IconName> = {
   urgent: 'message',
   report: 'table',
   directive: 'flag',
+  queue: 'inbox',
   deleted: 'folder',
   calendar: 'calendar',
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/places"
 	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
@@ -112,6 +113,15 @@ func furthestBehind(systems []System) (ms int64) {
 // UntilMS returns how far the lists of the source that is furthest behind reach, or 0 if no list was complete.
 func (r Reach) UntilMS() int64 {
 	return furthestBehind(slices.Concat(slices.Collect(maps.Values(r.byCommune()))...))
+}
+
+// UntilByScope is like [Reach.UntilMS] for each office that imports lists.
+func (r Reach) UntilByScope() map[crdt.Scope]int64 {
+	all := map[crdt.Scope]int64{}
+	for scope, systems := range r.sources {
+		all[crdt.Scope(scope)] = furthestBehind(systems)
+	}
+	return all
 }
 
 // Short returns the sources that fall short of a period, for numbers that are only looked at.
