@@ -79,7 +79,7 @@ func (in *Intake) Progress(from hamletforms.Sender, id string) (p hamletforms.Pr
 	r, _, err := in.request(from, answers.Request.Get(a.Values))
 	if r.Withdrawn {
 		fate = "withdrawn"
-	} else if r.Closed && !slices.Contains(r.known, a.ID.String()) {
+	} else if r.Closed && !slices.Contains(r.known, shortID(a.ID.String())) {
 		fate = "late"
 	}
 	return p, fate, err

@@ -14,9 +14,11 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/base/places/succession"
+	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
 	"github.com/vungxa/vungxa/node/office/people/hamletquestions"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/testkit"
 )
 
@@ -61,11 +63,6 @@ func (p *province) cattle(hamlets string, more object) engine.Change {
 func (p *province) put(hamlets string, more object) string {
 	p.t.Helper()
 	return p.saveAt(p.box, p.cattle(hamlets, more))
-}
-
-func (p *province) update(collection, id string, values object) {
-	p.t.Helper()
-	p.saveAt(p.box, engine.Change{Collection: collection, Record: new(testkit.Must(crdt.ParseRecordID(id))), Values: values})
 }
 
 func (p *province) slipOf(key string) (got slip) {
@@ -152,10 +149,13 @@ func TestClosedAndWithdrawnRequestsLeaveThePublicSideAndKeepLateAnswers(t *testi
 	closed, withdrawn := p.put(ownHamlet, nil), p.put(ownHamlet, object{"HoiLuc": p.Now().UnixMilli() - 1})
 	p.wantRequests(goodSlip, closed, withdrawn)
 	p.want("in time", p.send(1, counted(closed, ownHamlet, "4")), accepted)
-	inTime := p.grid(closed).Rows[0].Answers[0].ID
-	p.update("hamlet_answers", inTime, object{"XaNhan": true})
-	p.update(hamletquestions.Collection, closed, object{"DaDong": true, "DaBiet": []string{inTime}})
-	p.update(hamletquestions.Collection, withdrawn, object{"DaDong": true, "DaThuHoi": true})
+	p.Sync(p.box, p.hub)
+	pack := func() *schema.Pack { return testkit.Pack(t) }
+	office, ctx := hamletquestions.New(part.Env{Unfiltered: p.box.Engine, Pack: pack, Now: p.Now}), t.Context()
+	testkit.Check(t, office.Acknowledge(ctx))
+	testkit.Check(t, office.Close(ctx, "Hoa", closed, false))
+	testkit.Check(t, office.Close(ctx, "Hoa", withdrawn, true))
+	p.Sync(p.box, p.hub)
 	p.wantRequests(goodSlip)
 
 	p.want("after closing", p.send(2, counted(closed, ownHamlet, "5", idOf(1))), accepted)
