@@ -419,5 +419,6 @@ var All = append([]Trouble{
 }, checklist...)
 
 // ReportedDaily replaces the advice of a [Backlog] that the office has counted itself.
-var ReportedDaily = text("Hãy gọi hỏi xã có vướng gì không. Xã báo số này mỗi ngày một lần, nên có thể việc đã xong hôm nay.",
+var ReportedDaily = text(
+	"Hãy gọi hỏi xã có vướng gì không. Xã báo số này mỗi ngày một lần, nên có thể việc đã xong hôm nay.",
 	"Call and ask whether something is in the way. The office reports this once a day, so it may have been done today.")

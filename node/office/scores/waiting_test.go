@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/feature/part/parttest"
 	"github.com/vungxa/vungxa/node/testkit"
 )
 
@@ -23,6 +24,7 @@ func TestSubmittedSheetWaitsForTheHeadOrElseTheLeaders(t *testing.T) {
 		m.take(officer, officer, m.submission(december, officer))
 	}
 	m.goTo(40)
+	parttest.WantWaiting(t, m.Part(), 3)
 	want("head", "[{2026-12 2}]")
 	want("chair", "[{2026-12 1}]")
 	want("lan", "[]")
@@ -34,6 +36,7 @@ func TestSubmittedSheetWaitsForTheHeadOrElseTheLeaders(t *testing.T) {
 	want("head", "[{2026-12 1}]")
 	m.take("son", "son", ScoreRequest{Kind: reopen, Reason: "Bổ sung"})
 	want("head", "[]")
+	parttest.WantWaiting(t, m.Part(), 1)
 }
 
 func TestAnOfficerIsToldOfEachChangeByHerHead(t *testing.T) {

@@ -1,4 +1,5 @@
 // What needs somebody reaches her by her rights: every kind of row on Today, for every set of roles, in every phase.
+import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { waitFor } from '@testing-library/react'
 import { expect, it } from 'vitest'
@@ -130,6 +131,28 @@ it('tries the kinds of rows, the roles and the phases that the program has', asy
   expect(document.querySelector('output')?.textContent).toBe(Object.keys(kinds).sort().join())
   expect(sessions.some((one) => leads(one) && one.desk === 'counter' && writes(one))).toBe(true)
   expect(phases.flatMap((phase) => listIn(phase, 'pages'))).toContain('directives')
+})
+
+/** The ID of the queue by which the province sees that a kind of row waits too long, or else why it has none. */
+const queues: Record<keyof typeof kinds, string | { none: string }> = {
+  directives: 'directives',
+  sheets: 'score-sheets',
+  headsSheets: 'score-sheets',
+  hamletForms: 'hamlet-forms',
+  yearEnd: 'books',
+  documents: 'arrivals',
+  approvals: 'approval',
+  messages: 'decisions',
+  reminders: 'nobody',
+  reports: { none: 'The province names a report from its deadline on.' },
+  urgent: { none: 'The province names urgent work from its deadline on.' },
+  changedSheets: { none: 'It is news for one officer, and nobody has to act.' },
+  drafts: { none: "They are one officer's own, and never leave her machine." },
+}
+
+it.each(Object.values(queues).filter((id) => typeof id === 'string'))('has the queue %s in the program', (id) => {
+  const declaration = `(ID: |queue\\()"${id}", (Days: )?[0-9]`
+  expect(spawnSync('grep', ['-rqE', '--include=*.go', declaration, '../../node/office']).status).toBe(0)
 })
 
 /** Sets of roles that give the same session are one case, because the page never looks at the roles' names. */

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/downlink"
+	"github.com/vungxa/vungxa/node/feature/part/parttest"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/testkit"
@@ -95,6 +96,7 @@ func TestWithdrawnDocumentsNoLongerWaitForTheClerk(t *testing.T) {
 	n.call(n.a, n.b)
 	waiting := func() (total int, numbers []string) {
 		arrivals := testkit.Must(n.b.Arrivals(t.Context(), n.b.caller))
+		parttest.WantWaiting(t, n.b.Part(), arrivals.Total)
 		for _, record := range arrivals.First {
 			numbers = append(numbers, record.Number)
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/feature/part/parttest"
 	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/office/reports/form"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -187,4 +188,23 @@ func TestAReportCoversNoDeathThatAnotherMachineHasNotedMeanwhile(t *testing.T) {
 	if forms.Reported.Get(n.server.form(id)) {
 		t.Error("a member of 1.3.0 would take the death for reported")
 	}
+}
+
+func TestTheProvinceCountsTheFormsThatWaitAtTheOffice(t *testing.T) {
+	n := newNetwork(t)
+	want := func(count int) {
+		t.Helper()
+		parttest.WantWaiting(t, n.server.dangersService().Part(), count)
+	}
+	first, other := n.reported(chu, people{}), n.reported("Hờ A Dơ", people{})
+	want(0) // The office hasn't said that it has them.
+	n.acknowledge(n.box)
+	want(2)
+	second := n.reported(chu, people{0, 0, 1}, correcting(first))
+	n.acknowledge(n.box)
+	want(2)
+	n.box.accept(other)
+	n.box.accept(second)
+	n.call(n.box)
+	want(0)
 }

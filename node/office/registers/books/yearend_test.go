@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/feature/part/parttest"
 	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -28,10 +29,12 @@ func TestYearEndIsDueWhileABookWithEntriesIsOpen(t *testing.T) {
 	box.certify()
 	box.issue("01/UBND", nil)
 	box.expectDue(2)
+	parttest.WantWaiting(t, box.service.Part(), 2)
 
 	testkit.Check(t, box.closeYear(map[string]int{"copies": 1, "outgoing": 1}))
 	box.sync(laptop)
 	laptop.expectDue(0)
+	parttest.WantWaiting(t, laptop.service.Part(), 0)
 	laptop.expectRefused("copies", engine.Change{Values: copyOf(lastYear)})
 
 	testkit.Check(t, box.decide("copies", BookDecision{Action: closedbooks.Reopen, Reason: "Ghi sót"}))

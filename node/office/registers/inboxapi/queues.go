@@ -17,8 +17,8 @@ var decisions = queues.Queue{
 	ID: "decisions", Days: 5, Name: node.Text{VI: "Việc cần quyết định chưa ai xử lý", EN: "Open decisions in the inbox"},
 }
 
-// Queue lists what waits in an office's inbox, apart from the conflicts that a province counts itself. Refused saves and
-// forks are troubles of a machine, and travel in its heartbeat.
+// Queue lists what waits in an office's inbox, apart from the conflicts that a province counts itself. Refused saves
+// and forks are troubles of a machine, and travel in its heartbeat.
 func Queue(e *engine.Engine, pack *schema.Pack, scope crdt.Scope, rules []findings.Rule) queues.Source {
 	return func(ctx context.Context, add func(queues.Item)) error {
 		listed := map[crdt.RecordID]bool{}

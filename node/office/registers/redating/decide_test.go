@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/deadline"
+	"github.com/vungxa/vungxa/node/feature/part/parttest"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/feature/visible"
 	"github.com/vungxa/vungxa/node/feature/visible/visibletest"
@@ -243,6 +244,7 @@ func TestOnlyALeaderWhoMayReadARecordDecidesIt(t *testing.T) {
 	equal(t, "listed", len(testkit.Must(pc.List(t.Context(), accused, nil)).Records), 0)
 	equal(t, "told", testkit.Must(pc.Waiting(t.Context(), accused, nil)).Waiting, false)
 	equal(t, "outcome", testkit.Must(pc.Decide(t.Context(), accused, said)), DatesDecided{})
+	parttest.WantWaiting(t, pc.Part(), 1)
 	pc.expectListed(Wrong)
 }
 

@@ -122,7 +122,8 @@ func waitingQueries(c *schema.Collection) (all []engine.Query) {
 		statuses = append(statuses, c.Numbering.Waits)
 	}
 	for _, status := range slices.Compact(slices.Sorted(slices.Values(statuses))) {
-		if c.KPI == nil && slices.Contains(c.Work.Approval, status) || reception.IsReady(c, status) || isUnissued(c, status) {
+		awaitsApproval := c.KPI == nil && slices.Contains(c.Work.Approval, status) // Otherwise it is open.
+		if awaitsApproval || reception.IsReady(c, status) || isUnissued(c, status) {
 			all = append(all, engine.Query{Filters: []engine.Filter{{Field: c.StatusField, Op: engine.Equal, Value: status}}})
 		}
 	}
