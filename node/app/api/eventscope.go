@@ -24,6 +24,7 @@ type changeScope struct {
 var bookkeeping = []string{
 	"access", "acts", "benefit_counts", "hamlet_forms", "hamlet_openings", "lookup_codes", "number_counts",
 	"report_answers",
+	"own_form_answers", "own_form_files", "own_forms",
 }
 
 // changeMark is the node's state at an event.

@@ -188,7 +188,7 @@ func (w *filling) whyUncounted(cell form.Ref) *ReportText {
 
 // earlier returns the office's filled-in workbook for the same report in the previous period, or nil if there is none.
 func (d *Desk) earlier(ctx context.Context, r *report) (*form.Book, error) {
-	if r.disaster {
+	if r.disaster || r.isOwn() {
 		return nil, nil
 	}
 	all, err := d.predecessors(r, r.own().scope)

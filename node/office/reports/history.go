@@ -42,7 +42,7 @@ func (v *revision) value(key cellKey) string {
 // the last.
 func (d *Desk) history(ctx context.Context, f *form.Form, p *part) (all []*revision, err error) {
 	for _, a := range p.answers {
-		record, err := d.Engine.Get(ctx, answersCollection, a.id)
+		record, err := d.Engine.Get(ctx, a.storedIn(), a.id)
 		if err != nil {
 			return nil, err
 		}

@@ -154,7 +154,7 @@ func (d *Desk) compareWithRegisters(ctx context.Context, w *filling, page *Repor
 	if w.disaster || d.Now().UnixMilli() < min(last.atMS, w.plan.PeriodEnd.UnixMilli()) {
 		return nil
 	}
-	record, err := d.Engine.Get(ctx, answersCollection, last.id)
+	record, err := d.Engine.Get(ctx, last.storedIn(), last.id)
 	if err != nil {
 		return err
 	}

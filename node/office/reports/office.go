@@ -194,7 +194,11 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if final {
 			record = append(record, answers.Final.Set(true))
 		}
-		if err := d.saveAtOffice(ctx, officer, w.report, answers.Create(record...)); err != nil {
+		change := answers.Create(record...)
+		if w.isOwn() {
+			change.Collection = ownAnswers
+		}
+		if err := d.saveAtOffice(ctx, officer, w.report, change); err != nil {
 			return err
 		}
 		return d.keep(w, number)

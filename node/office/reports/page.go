@@ -281,7 +281,7 @@ func (d *Desk) open(ctx context.Context, id, commune string, sending int) (*Repo
 
 func (d *Desk) sendings(ctx context.Context, p *part) (all []ReportSending, err error) {
 	for _, a := range p.answers {
-		v, err := d.Engine.Get(ctx, answersCollection, a.id)
+		v, err := d.Engine.Get(ctx, a.storedIn(), a.id)
 		if err != nil {
 			return nil, err
 		}

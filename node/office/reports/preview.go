@@ -49,10 +49,10 @@ type ReportTie struct {
 }
 
 // Try shows how a template is understood, with the title and period that it names, and fills the cells that the request
-// ties to registers. They are counted in the records of its first commune, if it names one, and for its period, or else
-// the template's, or else this month.
+// ties to registers. They are counted in the records of its first commune, if it names one, or at an office in its own.
+// The period is the request's, or else the template's, or else this month.
 func (d *Desk) Try(ctx context.Context, o Order) (*ReportPage, error) {
-	t, err := d.tie(o.Template, o.Marks, o.Ties)
+	t, err := d.tie(ctx, o.Template, o.Marks, o.Ties)
 	if err != nil {
 		return nil, err
 	}
@@ -97,9 +97,9 @@ func (d *Desk) Try(ctx context.Context, o Order) (*ReportPage, error) {
 		out.Lines[i] = t.line(l, onLine[l.Key])
 		out.Lines[i].Counts = describe(trial.OfLine(l), &out.Lines[i].Trial)
 	}
-	if len(o.Communes) > 0 && d.Scoped != nil && !d.Centre {
+	if len(o.Communes) > 0 && d.Scoped != nil && !d.Centre || d.SaveIn == nil {
 		// While the search index is being built, the clerk can go on without the numbers.
-		err := d.tryOut(ctx, trial, &report{from: out.From, to: out.To}, o.Communes[0], numbers)
+		err := d.tryOut(ctx, trial, &report{from: out.From, to: out.To}, o.Communes, numbers)
 		if err != nil && node.CodeOf(err) != node.Unavailable {
 			return nil, err
 		}
@@ -152,13 +152,20 @@ func (t *tying) line(l *form.Line, inputs []*form.Input) ReportLine {
 
 // tryOut computes a preview's numbers from one commune's records. places maps each source to where its number goes.
 func (d *Desk) tryOut(
-	ctx context.Context, trial *sources.Trial, r *report, commune crdt.Scope, places map[*sources.Source]*string,
+	ctx context.Context, trial *sources.Trial, r *report, communes []crdt.Scope, places map[*sources.Source]*string,
 ) error {
 	query, err := r.query()
 	if err != nil {
 		return errPeriod
 	}
-	query.Scopes = []string{string(commune)}
+	records := sources.Records(d.Engine)
+	if d.SaveIn != nil {
+		query.Scopes, records = []string{string(communes[0])}, communeRecords{d, communes[0]}
+	} else if d.Roll != nil && d.SeesPeople(ctx) && trial.CountsPeople() {
+		if trial.Roll, err = d.Roll(); err != nil {
+			return err
+		}
+	}
 	begin, err := d.recordsBegin(r, query.Scopes)
 	if err != nil {
 		return err
@@ -166,7 +173,7 @@ func (d *Desk) tryOut(
 	trial.Unrecorded = begin > r.to
 	d.useFigures(ctx, trial.Plan, query.Scopes)
 	period := d.period(r, trial.Plan)
-	numbers, err := trial.Numbers(communeRecords{d, commune}, period, slices.Collect(maps.Keys(places)))
+	numbers, err := trial.Numbers(records, period, slices.Collect(maps.Keys(places)))
 	for s, place := range places {
 		if *place = numbers[s]; s.Figure != nil && err == nil {
 			*place, err = d.figure(ctx, query, s.Figure.ID)

@@ -57,31 +57,12 @@ var errPeriod = invalid("Kỳ báo cáo cần ngày đầu, rồi đến ngày c
 // Request sends a template to communes. The same template, title, period and ties again are the same
 // report, which adds communes, moves their deadline, or completes an interrupted attempt.
 func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string, err error) {
-	t, err := d.tie(o.Template, o.Marks, o.Ties)
+	r, template, err := d.ordered(ctx, o)
 	if err != nil {
 		return "", err
 	}
-	f := t.form
-	from, badFrom := time.Parse(time.DateOnly, o.From)
-	to, badTo := time.Parse(time.DateOnly, o.To)
-	switch o.Title = strings.Join(strings.Fields(o.Title), " "); {
-	case len(f.Inputs(nil)) == 0:
-		return "", invalid("Biểu không có ô nào để xã điền. Hãy kẻ khung cho bảng, hoặc chọn từng ô.", "the form has no cell to fill in; give its table borders, or choose the cells")
-	case d.Centre && !hasSums(f):
-		return "", errNoSums
-	case o.Title == "":
-		return "", invalid("Hãy đặt tên cho báo cáo.", "give the report a title")
-	case badFrom != nil || badTo != nil || to.Before(from) || from.Year() < 2000 || to.Year() > from.Year()+5:
-		return "", errPeriod
-	case o.Due.Before(d.Now()) || o.Due.After(d.Now().AddDate(2, 0, 0)):
+	if o.Due.Before(d.Now()) || o.Due.After(d.Now().AddDate(2, 0, 0)) {
 		return "", invalid("Hạn gửi phải nằm trong hai năm tới.", "the deadline must be within the next two years")
-	}
-	r := &report{
-		id: o.ID(), title: o.Title, template: downlink.Digest(t.template), series: f.Series(), from: o.From, to: o.To,
-		disaster: o.Disaster,
-	}
-	if r.marks, r.ties, err = t.encode(); err != nil {
-		return "", err
 	}
 	all, err := d.among(requests.Name(), subset.Equal{Field: requests.To.Name(), Value: o.To})
 	if err != nil {
@@ -95,7 +76,34 @@ func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string,
 			break
 		}
 	}
-	return r.id, d.ask(ctx, officer, r, o.Due, o.Communes, forms.Pieces(t.template))
+	return r.id, d.ask(ctx, officer, r, o.Due, o.Communes, forms.Pieces(template))
+}
+
+// ordered checks an order's form, title and period, and returns its report with the template as it is stored.
+func (d *Desk) ordered(ctx context.Context, o Order) (r *report, template []byte, err error) {
+	t, err := d.tie(ctx, o.Template, o.Marks, o.Ties)
+	if err != nil {
+		return nil, nil, err
+	}
+	f := t.form
+	from, badFrom := time.Parse(time.DateOnly, o.From)
+	to, badTo := time.Parse(time.DateOnly, o.To)
+	switch o.Title = strings.Join(strings.Fields(o.Title), " "); {
+	case len(f.Inputs(nil)) == 0:
+		return nil, nil, invalid("Biểu không có ô nào để xã điền. Hãy kẻ khung cho bảng, hoặc chọn từng ô.", "the form has no cell to fill in; give its table borders, or choose the cells")
+	case d.Centre && !hasSums(f):
+		return nil, nil, errNoSums
+	case o.Title == "":
+		return nil, nil, invalid("Hãy đặt tên cho báo cáo.", "give the report a title")
+	case badFrom != nil || badTo != nil || to.Before(from) || from.Year() < 2000 || to.Year() > from.Year()+5:
+		return nil, nil, errPeriod
+	}
+	r = &report{
+		id: o.ID(), title: o.Title, template: downlink.Digest(t.template), series: f.Series(), from: o.From, to: o.To,
+		disaster: o.Disaster,
+	}
+	r.marks, r.ties, err = t.encode()
+	return r, t.template, err
 }
 
 // ask saves a report's template and request for each commune. The template is saved first, so that it arrives first.
@@ -128,11 +136,17 @@ func (r *report) outbox(officer string) *downlink.Outbox {
 // request returns the change that stores a commune's request for the report, with its deadline and one extra value.
 // Only what differs from the stored request is written.
 func (r *report) request(dueMS int64, more fields.Value) engine.Change {
-	return requests.Put(r.id,
+	values := append(r.description(), requests.Disaster.Set(r.disaster), requests.DueMS.Set(dueMS), more)
+	return requests.Put(r.id, values...)
+}
+
+// description returns the values that a request shares with an own form.
+func (r *report) description() []fields.Value {
+	return []fields.Value{
 		requests.Report.Set(r.id), requests.Title.Set(r.title), requests.Template.Set(r.template),
 		requests.Marks.Set(chunks(r.marks)), requests.Ties.Set(chunks(r.ties)),
-		requests.Series.Set(r.series), requests.From.Set(r.from),
-		requests.To.Set(r.to), requests.Disaster.Set(r.disaster), requests.DueMS.Set(dueMS), more)
+		requests.Series.Set(r.series), requests.From.Set(r.from), requests.To.Set(r.to),
+	}
 }
 
 // Remind sends a reminder about a report to every commune that still owes an answer.

@@ -65,6 +65,8 @@ type Desk struct {
 	// Roll, unless nil, is what households and residents are counted in, for a caller of whom SeesPeople holds.
 	Roll       func() (*households.Roll, error)
 	SeesPeople func(context.Context) bool
+	// Sees, unless nil, reports whether the caller may see a record. It needs Unguarded.
+	Sees func(ctx context.Context, collection string, values map[string]any) bool
 
 	uplink    bool       // It reads the centre's requests as they were sent, whatever the centre has merged since.
 	editing   sync.Mutex // held from reading a draft to writing it
@@ -90,6 +92,7 @@ type report struct {
 	aliases         []string  // the disasters that were merged into it
 	parts           map[crdt.Scope]*part
 	draw            func() ([]byte, error) // makes the template of a periodic report; nil for all others
+	source          *FormSource            // of an own form that was made of an attachment
 }
 
 // part holds one commune's state in a requested report, such as its deadline and its answers.
@@ -292,6 +295,9 @@ func (d *Desk) unconfirmed() (map[string][]crdt.Scope, error) {
 var errNoReport = node.Errorf(node.NotFound, "Không có báo cáo này trên máy này.", "there is no such report on this machine")
 
 func (d *Desk) find(id string) (*report, error) {
+	if strings.HasPrefix(id, ownPrefix) {
+		return d.findOwn(id)
+	}
 	if r, err := d.periodic(id); r != nil || err != nil {
 		return r, err
 	}
@@ -349,12 +355,16 @@ type Report struct {
 	Households bool   `json:"households,omitempty" doc:"An office's list of affected households offers it numbers."`
 	BeganMS    int64  `json:"began_ms,omitempty" doc:"Of a disaster on the built-in form."`
 
+	Own    bool        `json:"own,omitempty" doc:"A form of the office, which isn't sent. It is closed once it is removed."`
+	Source *FormSource `json:"source,omitempty"`
+
 	Approval string `json:"approval,omitempty" enum:"approved,outdated" doc:"In the list: of its total for the centre."`
 }
 
 func (d *Desk) summary(r *report) Report {
 	s := Report{ID: r.id, Title: r.title, From: r.from, To: r.to, Disaster: r.disaster, Closed: r.closed, AskedMS: r.askedMS, Communes: len(r.parts)}
 	s.FromCentre, s.Households = r.fromCentre, r.countsHouseholds()
+	s.Own, s.Source = r.isOwn(), r.source
 	if r.isEvent() {
 		s.BeganMS = r.began.UnixMilli()
 	}

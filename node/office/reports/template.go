@@ -17,6 +17,9 @@ func (d *Desk) content(ctx context.Context, r *report) (content []byte, err erro
 	if r.template == stock.DisasterName {
 		return stock.Disaster()
 	}
+	if r.isOwn() {
+		return ownFiles.Read(ctx, d.Engine, r.own().scope, r.template, form.MaxBytes)
+	}
 	return forms.Read(ctx, d.Engine, r.own().scope, r.template, form.MaxBytes)
 }
 
@@ -36,7 +39,7 @@ func (d *Desk) form(ctx context.Context, r *report) (*form.Form, error) {
 
 // sent returns the cell values that were submitted in an answer.
 func (d *Desk) sent(ctx context.Context, a answer) (form.Values, error) {
-	v, err := d.Engine.Get(ctx, answersCollection, a.id)
+	v, err := d.Engine.Get(ctx, a.storedIn(), a.id)
 	if err != nil {
 		return nil, err
 	}

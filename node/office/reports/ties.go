@@ -76,7 +76,7 @@ type tying struct {
 
 // tie parses a template with the clerk's corrections (marks), applies her ties, and proposes ties for the other lines.
 // If given is nil, it takes the ties of the last form of the same kind.
-func (d *Desk) tie(template []byte, marks form.Values, given []sources.Tie) (*tying, error) {
+func (d *Desk) tie(ctx context.Context, template []byte, marks form.Values, given []sources.Tie) (*tying, error) {
 	template, err := cached(&d.kept, "template with rows", downlink.Digest(template), func() ([]byte, error) {
 		return form.WithListRows(template)
 	})
@@ -95,7 +95,7 @@ func (d *Desk) tie(template []byte, marks form.Values, given []sources.Tie) (*ty
 	}
 	t := &tying{template: template, chosen: map[string]sources.Tie{}, ties: map[string]sources.Tie{}}
 	if given == nil {
-		if given, t.kept, err = d.earlierTies(base); err != nil {
+		if given, t.kept, err = d.earlierTies(ctx, base); err != nil {
 			return nil, err
 		}
 	}
@@ -133,8 +133,10 @@ func isStock(template []byte, f *form.Form) bool {
 
 // earlierTies finds the lines of a template in the latest request of the same series. If there is none, a request that
 // has most of the same rows and columns gives its choices as proposals.
-func (d *Desk) earlierTies(f *form.Form) (ties []sources.Tie, title string, err error) {
+func (d *Desk) earlierTies(ctx context.Context, f *form.Form) (ties []sources.Tie, title string, err error) {
 	all, err := d.all()
+	own, errOwn := d.shownOwn(ctx)
+	all, err = append(all, own...), cmp.Or(err, errOwn)
 	slices.SortStableFunc(all, func(a, b *report) int {
 		return cmp.Or(cmp.Compare(b.askedMS, a.askedMS), cmp.Compare(b.to, a.to))
 	})

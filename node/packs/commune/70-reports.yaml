@@ -190,3 +190,66 @@ collections:
       - {id: 2, name: NoiDung, label: {vi: Nội dung, en: Content}, type: list, max: 8000}
     sections:
       - {label: {vi: Thiên tai, en: Disaster}, fields: [Ma, NoiDung]}
+
+  # An office's own forms. Their fields are those of the templates, requests and answers above.
+  - id: own_form_files
+    label: {vi: Tệp của biểu xã tự điền, en: Files of the office's own forms}
+    place: settings
+    kept_by: reports
+    title: Ma
+    columns: [Ma]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Code}, type: text, sortable: true}
+      - {id: 2, name: Phan, label: {vi: Một phần của tệp, en: A part of the file}, type: list, max: 8000}
+    sections:
+      - {label: {vi: Biểu, en: Form},
+         fields: [Ma, Phan]}
+
+  - id: own_forms
+    label: {vi: Biểu xã tự điền, en: The office's own forms}
+    place: settings
+    kept_by: reports
+    title: Ma
+    columns: [Ma]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Code}, type: text, sortable: true}
+      - {id: 2, name: Ten, label: {vi: Tên, en: Title}, type: text, max: 300}
+      - {id: 3, name: Mau, label: {vi: Biểu mẫu, en: Template}, type: text}
+      - {id: 4, name: Sua, label: {vi: Các ô đã chỉnh, en: Corrected cells}, type: list, max: 8000}
+      - {id: 5, name: Loai, label: {vi: Loại báo cáo, en: Series}, type: text, sortable: true}
+      - {id: 6, name: Tu, label: {vi: Từ ngày, en: From}, type: date}
+      - {id: 7, name: Den, label: {vi: Đến ngày, en: To}, type: date, sortable: true}
+      - {id: 12, name: CachDien, label: {vi: Cách điền đã xác nhận, en: Confirmed ties}, type: list, max: 8000}
+      - {id: 30, name: Nguon, label: {vi: Tệp đính kèm gốc, en: The attachment that it was made of}, type: text, max: 300}
+      - {id: 31, name: DaBo, label: {vi: Đã bỏ, en: Removed}, type: bool}
+    sections:
+      - {label: {vi: Biểu, en: Form},
+         fields: [Ma, Ten, Mau, Sua, Loai, Tu, Den, CachDien, Nguon, DaBo]}
+
+  - id: own_form_answers
+    label: {vi: Số liệu của biểu xã tự điền, en: Values of the office's own forms}
+    place: settings
+    kept_by: reports
+    title: Ma
+    columns: [Ma]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Code}, type: text, sortable: true}
+      - {id: 2, name: Lan, label: {vi: Lần, en: Number}, type: integer}
+      - {id: 3, name: So, label: {vi: Số liệu, en: Values}, type: list, max: 8000}
+      - {id: 4, name: Cuoi, label: {vi: Lần cuối, en: Final}, type: bool}
+      - {id: 5, name: DaXem, label: {vi: Các lần gửi đã xem, en: Answers seen}, type: list, max: 8000}
+      - {id: 6, name: DaSua, label: {vi: Các ô đã sửa, en: Changed cells}, type: list, max: 8000}
+      - {id: 7, name: ChoQuyet, label: {vi: Số mục chờ quyết định, en: Undecided records}, type: integer}
+      - {id: 11, name: ThieuKenh, label: {vi: Số hồ sơ chưa rõ kênh nộp, en: Dossiers without a channel}, type: integer}
+      - {id: 27, name: ChuaNhap, label: {vi: Số dòng của Cổng chưa nhập, en: Portal rows left out}, type: integer}
+      - {id: 28, name: SoDem, label: {vi: Số máy đếm lúc gửi, en: Counts when it was sent}, type: list, max: 8000}
+      - {id: 29, name: CachDem, label: {vi: Mã cách đếm, en: Digest of the way of counting}, type: text}
+      - {id: 30, name: NguonThieu, label: {vi: Nguồn danh sách chưa đủ kỳ, en: Sources that ended early}, type: list,
+         max: 100}
+      - {id: 31, name: ChuaRo, label: {vi: Phần chưa rõ, en: Unknown parts}, type: list, max: 8000}
+    sections:
+      - {label: {vi: Biểu, en: Form},
+         fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet, ThieuKenh, ChuaNhap, SoDem, CachDem, NguonThieu, ChuaRo]}

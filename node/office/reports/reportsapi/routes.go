@@ -4,6 +4,7 @@
 package reportsapi
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -47,7 +48,7 @@ type Engine interface {
 // Routes returns the routes of reports.
 func (h Handlers) Routes() []route.Route {
 	h.desk = sync.OnceValue(h.reportDesk)
-	return route.Group(route.TagReports, route.Everywhere,
+	return append(h.ownRoutes(), route.Group(route.TagReports, route.Everywhere,
 		route.New(route.Get("/reports", schema.Read, "reports", "All reports, the most urgent first.").
 			With(route.Policy{Impersonal: true}), h.list),
 		route.New(route.Post("/reports", schema.Write, "request-report",
@@ -78,7 +79,7 @@ func (h Handlers) Routes() []route.Route {
 		route.New(route.Put("/reports/{id}/closed", schema.Write, "close-report",
 			"Stop asking for a report, or ask again."), h.close),
 		h.switchSumRoute(),
-	)
+	)...)
 }
 
 func (h Handlers) reportDesk() *reports.Desk {
@@ -90,7 +91,7 @@ func (h Handlers) reportDesk() *reports.Desk {
 		d.Scoped = h.Unfiltered
 	} else {
 		d.Office, d.Unguarded = h.Desk().Commune, h.Unfiltered
-		d.Roll = h.Roll
+		d.Roll, d.Sees = h.Roll, h.Records.Sees
 		d.SeesPeople = func(ctx context.Context) bool { return slices.Contains(h.Rights(ctx), schema.SeeResidents) }
 	}
 	return d
@@ -145,7 +146,7 @@ type ReportTemplate struct {
 
 // ReportTrial chooses the commune and the period in which a template is tried.
 type ReportTrial struct {
-	Commune string `json:"commune" maxLength:"32"`
+	Commune string `json:"commune,omitempty" maxLength:"32" doc:"An office counts in its own records."`
 	From    string `json:"from,omitempty" maxLength:"10" doc:"Left out: the template's period, or this month."`
 	To      string `json:"to,omitempty" maxLength:"10"`
 }
@@ -160,9 +161,12 @@ func (h Handlers) preview(
 	o := reports.Order{Template: in.Body.Workbook, Marks: marks, Ties: in.Body.Ties}
 	if trial := in.Body.Trial; trial != nil {
 		o.From, o.To = trial.From, trial.To
-		if o.Communes, err = h.scopes([]string{trial.Commune}); err != nil {
-			return nil, err
+		if h.Communes != nil {
+			o.Communes, err = h.scopes([]string{trial.Commune})
 		}
+	}
+	if err != nil {
+		return nil, err
 	}
 	return h.desk().Try(ctx, o)
 }
@@ -222,10 +226,11 @@ var errListsOthers = node.Errorf(node.Forbidden,
 	"Báo cáo này liệt kê cả hồ sơ ngoài lĩnh vực của bạn. Hãy nhờ cán bộ xem được mọi hồ sơ lập và gửi.",
 	"this report lists dossiers outside your fields too; ask an officer who sees all of them to send it")
 
-// admit keeps a report from an officer who is limited to some fields of work, if it lists the records of all.
+// admit keeps a report from an officer who is limited to some fields of work, if it lists the records of all. It
+// also keeps an own form from one who may not see its source.
 func (h Handlers) admit(ctx context.Context, id string) error {
-	if h.Limits(ctx).Fields == nil {
-		return nil
+	if err := h.desk().AdmitOwn(ctx, id); err != nil || h.Limits(ctx).Fields == nil {
+		return err
 	}
 	listed, err := h.desk().Listed(ctx, id)
 	if slices.ContainsFunc(listed, h.Limits(ctx).Narrow) {
@@ -367,7 +372,7 @@ const reportRowsPage = 30
 
 func (h Handlers) rows(ctx context.Context, _ route.Caller, in *reportRowsInput) (*struct{ Body reportRows }, error) {
 	cell, err := form.ParseRef(in.Cell)
-	if err != nil {
+	if err = cmp.Or(err, h.desk().AdmitOwn(ctx, in.ID)); err != nil {
 		return nil, err
 	}
 	all, err := h.desk().Rows(ctx, in.ID, cell)
