@@ -45,6 +45,7 @@ const usualAnswers = (): Partial<FakeApi> => ({
     }),
   enterSticks: () => Promise.resolve([]),
   reports: () => Promise.resolve([]),
+  ownForms: () => Promise.resolve([]),
   previewStaff: () => Promise.resolve({ rows: [] }),
   fromCentre: () => Promise.resolve({ messages: [] }),
   provinceAdvice: () => Promise.resolve({ items: [] }),

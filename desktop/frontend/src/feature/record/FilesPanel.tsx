@@ -16,6 +16,7 @@ import { saveFile } from '../../base/ui/saveFile'
 import { Turnable } from '../../base/ui/Turnable'
 import { Blank, Sheet } from '../../office/documents/pdftext/Sheet'
 import { SignatureMark, Signatures } from '../../office/documents/signatures/Signatures'
+import { FillAttachment } from '../../office/reports/FillAttachment'
 import { AttachedWord } from '../../office/documents/templates/AttachedWord'
 import css from './files.module.css'
 import view from './view.module.css'
@@ -221,6 +222,7 @@ function Opened({
         <Button disabled={!file.here || file.locked === true} onClick={() => download.mutate()}>
           {t('files.save')}
         </Button>
+        <FillAttachment record={record} file={file} />
         {!readOnly && record.locked !== true && (
           <Button variant="subtle" color="red" ml="auto" onClick={() => remove.mutate()}>
             {t('files.remove')}

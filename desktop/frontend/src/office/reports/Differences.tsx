@@ -2,11 +2,12 @@
 import { useSeat } from '../../base/api/seat'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
+import { againOf } from './queries'
 import css from './reports.module.css'
 import type { ReportPage } from './calls'
 import { reportsTexts } from './texts'
 
-export function Differences({ page: { differences, editing } }: { page: ReportPage }) {
+export function Differences({ page: { differences, editing, report } }: { page: ReportPage }) {
   const { t } = useWords(reportsTexts)
   const province = useSeat() === 'province'
   if (!differences) return null
@@ -24,7 +25,7 @@ export function Differences({ page: { differences, editing } }: { page: ReportPa
           </li>
         ))}
       </ul>
-      <p>{t(`reports.differences.${advice}`, { button: t('reports.again') })}</p>
+      <p>{t(`reports.differences.${advice}`, { button: t(againOf(report)) })}</p>
     </Note>
   )
 }

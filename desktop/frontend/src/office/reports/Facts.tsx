@@ -6,7 +6,7 @@ import { useNow } from '../../base/api/useNow'
 import { useSeat } from '../../base/api/seat'
 import { Chip } from '../../base/ui/Chip'
 import { useRollbackDoubt } from '../../machine/recovery/rollback/useRollback'
-import { useHasProvince } from './queries'
+import { useUnsent } from './queries'
 import css from './reports.module.css'
 import type { Report } from './calls'
 import { directivesTexts } from '../directives/texts'
@@ -18,13 +18,15 @@ type Props = { report: Report; withDeadline?: boolean; withCount?: boolean; chil
 export function Facts({ report, withDeadline = true, withCount = true, children }: Props) {
   const { t } = useWords(directivesTexts, reportsTexts)
   const province = useSeat() === 'province'
-  const unsent = !useHasProvince() && report.disaster
+  const unsent = useUnsent(report)
   const doubt = useRollbackDoubt()
   const late = report.due_ms < (useNow() ?? 0)
   return (
     <p className={css.facts}>
       <span>
-        {report.asked_ms === 0 ? t('reports.unasked') : t('reports.asked', { day: showDay(report.asked_ms) })}
+        {report.asked_ms === 0
+          ? t('reports.unasked')
+          : t(report.own ? 'reports.own.made' : 'reports.asked', { day: showDay(report.asked_ms) })}
       </span>
       {report.from_centre && <span>{t('relay.origin')}</span>}
       {!province && report.sent_ms > 0 && (
@@ -38,7 +40,7 @@ export function Facts({ report, withDeadline = true, withCount = true, children 
       )}
       {province && withCount && <span>{t('reports.answered', { n: report.answered, of: report.communes })}</span>}
       {doubt && <b data-late>{doubt}</b>}
-      {withDeadline && report.closed && <span>{t('reports.closed')}</span>}
+      {withDeadline && report.closed && <span>{t(report.own ? 'reports.own.removed' : 'reports.closed')}</span>}
       {children}
     </p>
   )

@@ -1,12 +1,12 @@
 // What the registers say now, where that differs from what was counted when the report was sent.
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
-import { withSeparators } from './queries'
+import { againOf, withSeparators } from './queries'
 import css from './reports.module.css'
 import type { ReportPage } from './calls'
 import { reportsTexts } from './texts'
 
-export function LaterCounts({ page: { later, counted_otherwise: countedOtherwise } }: { page: ReportPage }) {
+export function LaterCounts({ page: { report, later, counted_otherwise: countedOtherwise } }: { page: ReportPage }) {
   const { t } = useWords(reportsTexts)
   if (countedOtherwise) return <Note tone="plain">{t('reports.later.otherwise')}</Note>
   if (!later) return null
@@ -21,7 +21,7 @@ export function LaterCounts({ page: { later, counted_otherwise: countedOtherwise
           </li>
         ))}
       </ul>
-      <p>{t('reports.later.advice', { button: t('reports.again') })}</p>
+      <p>{t('reports.later.advice', { button: t(againOf(report)) })}</p>
     </Note>
   )
 }

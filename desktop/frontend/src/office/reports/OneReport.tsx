@@ -5,7 +5,7 @@ import { Redirect } from 'wouter'
 import { useSearch } from 'wouter/use-browser-location'
 import { folded } from '../../base/format/fold'
 import { useApi, useRights } from '../../base/api/queries'
-import { navigate } from '../../base/ui/router'
+import { Link, navigate, paths } from '../../base/ui/router'
 import { officeDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { PeriodPicker } from '../overview/PeriodPicker'
@@ -23,8 +23,9 @@ import { CellDoubts } from './CellDoubts'
 import { Facts } from './Facts'
 import { FilingCard } from './Filing'
 import { OfficeStep } from './NextStep'
+import { OwnActions } from './OwnForms'
 import { periodicId, periodicKindOf, type PeriodicKind } from './periodic'
-import { cellsOf, tally, useDownload, useReport, useReportChange } from './queries'
+import { againOf, cellsOf, tally, useDownload, useReport, useReportChange } from './queries'
 import css from './reports.module.css'
 import { SendButton, Warnings, WrongCell } from './SendButton'
 import { Sheets } from './Sheets'
@@ -81,6 +82,9 @@ export function OneReport({ id }: { id: string }) {
       {editing && !report.disaster && counts.register > 0 && (
         <span>{t('reports.filled', { n: counts.register, of: counts.all })}</span>
       )}
+      {report.source && (
+        <Link to={paths.record(report.source.collection, report.source.record)}>{t('reports.own.source')}</Link>
+      )}
       {page.coverage && page.coverage.asked > 0 && <span>{t('reports.centre.coverage', page.coverage)}</span>}
     </Facts>
   )
@@ -104,7 +108,7 @@ export function OneReport({ id }: { id: string }) {
         </Button>
       )}
       <Button variant="default" loading={download.isPending} onClick={() => download.mutate(report.title)}>
-        {t('reports.excel')}
+        {t(report.own && !editing ? 'reports.own.download' : 'reports.excel')}
       </Button>
       {report.disaster && !editing && (
         <Button variant="default" onClick={() => window.print()}>
@@ -117,6 +121,7 @@ export function OneReport({ id }: { id: string }) {
         </Button>
       )}
       {writes && <OfficeActions id={id} page={page} change={change} />}
+      {writes && report.own && <OwnActions report={report} editing={editing} change={change} />}
     </>
   )
   return (
@@ -216,8 +221,11 @@ function OfficeActions({ id, page, change }: Actions) {
   const api = useApi(reportsCalls)
   if (!page.editing)
     return (
-      <Button onClick={() => change.mutate(() => api.fillReport(id, {}))}>
-        {t(page.report.disaster ? 'reports.next' : 'reports.again')}
+      <Button
+        variant={page.report.own ? 'default' : 'filled'}
+        onClick={() => change.mutate(() => api.fillReport(id, {}))}
+      >
+        {t(page.report.disaster ? 'reports.next' : againOf(page.report))}
       </Button>
     )
   return (

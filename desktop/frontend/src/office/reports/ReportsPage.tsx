@@ -15,6 +15,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { BeginDisaster } from './BeginDisaster'
 import { Deadline, Facts } from './Facts'
 import { OneReport } from './OneReport'
+import { OwnForms } from './OwnForms'
 import { periodicId, periodicKindOf, periodicKinds } from './periodic'
 import { useOwnDisasters, useReports } from './queries'
 import { RequestPage } from './RequestPage'
@@ -70,14 +71,16 @@ function List() {
     )
   const atCommune = useOwnDisasters() !== null
   const apart = useApart() // The form for disasters is the People's Committee's.
-  const actions = may('write') && (joined || atCommune) && (
+  const actions = may('write') && (
     <>
-      {!apart && (
+      {!apart && (joined || atCommune) && (
         <Button variant="default" onClick={() => setDisaster(true)}>
           {t('reports.disaster')}
         </Button>
       )}
-      {province && <Button onClick={() => navigate(reportsPaths.report('new'))}>{t('reports.request')}</Button>}
+      <Button variant={province ? 'filled' : 'default'} onClick={() => navigate(reportsPaths.report('new'))}>
+        {t(province ? 'reports.request' : 'reports.own.begin')}
+      </Button>
     </>
   )
   return (
@@ -102,6 +105,7 @@ function List() {
           href={({ id }) => reportsPaths.report(id)}
         />
       )}
+      {!province && <OwnForms nameWidth={nameWidth} />}
       {!province && now !== null && <Periodic month={openingMonth(now)} />}
       {disaster && now !== null && <BeginDisaster now={now} province={province} close={() => setDisaster(false)} />}
     </Page>

@@ -1,7 +1,9 @@
 import { cleanup, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
+import type { Rec } from '../../base/api/types'
 import { fakeDrafts, reopen } from '../../testkit/drafts'
+import { boat, nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { RequestPage } from './RequestPage'
 import type { ReportPage } from './calls'
@@ -23,7 +25,12 @@ const page = {
 it('continues a request when the same workbook is chosen again, and not with another', async () => {
   const { kept, calls } = fakeDrafts()
   const requestReport = vi.fn<FakeApi['requestReport']>(() => Promise.resolve({ ...page.report, id: 'r1' }))
-  const api = fakeApi({ ...calls, previewReport: () => Promise.resolve(page), requestReport })
+  const api = fakeApi({
+    ...calls,
+    node: () => Promise.resolve({ ...nodeState, role: 'province' }),
+    previewReport: () => Promise.resolve(page),
+    requestReport,
+  })
   const open = async (contents = 'this workbook') => {
     const { container } = await draw(<RequestPage />, { api })
     await userEvent.upload(container.querySelector('input[type=file]') as HTMLElement, new File([contents], 'mẫu.xlsx'))
@@ -48,4 +55,23 @@ it('continues a request when the same workbook is chosen again, and not with ano
     ties: [{ line: 'column:C4', type: 'amount' }],
     ...days,
   })
+})
+
+it('makes an office’s own form of an attachment, and asks no commune', async () => {
+  history.replaceState(null, '', '/reports/new?from=documents/d1/h1')
+  const addOwnForm = vi.fn<FakeApi['addOwnForm']>(() => Promise.resolve({ id: 'own-1' }))
+  const file = { hash: 'h1', name: 'biểu.xlsx', size: 4, here: true, at_province: false, picture: false }
+  const api = fakeApi({
+    ...fakeDrafts().calls,
+    record: () => Promise.resolve({ ...boat(), files: [file] } as Rec),
+    fileContent: () => Promise.resolve(new Blob(['book'])),
+    previewReport: () => Promise.resolve(page),
+    addOwnForm,
+  })
+  await draw(<RequestPage />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: 'Xác nhận và điền' }))
+  await waitFor(() => expect(location.pathname).toBe('/reports/own-1'))
+  const source = { collection: 'documents', record: 'd1', file: 'h1' }
+  expect(addOwnForm).toHaveBeenCalledWith({ workbook: btoa('book'), ties: [], title: 'Báo cáo', ...days, source })
+  expect(screen.queryByLabelText('Hạn gửi')).toBeNull()
 })

@@ -1,7 +1,11 @@
-// The province's clerk drops a template, ties its rows and columns to what is counted, and sends it.
+// The province's clerk drops a template, ties its rows and columns to what is counted, and sends it. At an office
+// the same steps make a form of its own, also of the attachment that the address names as ?from=REGISTER/ID/HASH.
 import { Button, Checkbox, FileButton, NativeSelect, TextInput } from '@mantine/core'
-import { useMutation } from '@tanstack/react-query'
+import { useMutation, useQuery } from '@tanstack/react-query'
 import { useMemo, useRef, useState, type DragEvent, type ReactNode } from 'react'
+import { Redirect } from 'wouter'
+import { useSearch } from 'wouter/use-browser-location'
+import { useSeat } from '../../base/api/seat'
 import { useSendOnce } from '../../base/api/idempotency'
 import { Tabs } from '../../base/ui/Tabs'
 import { useApi } from '../../base/api/queries'
@@ -22,6 +26,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { AddedColumns } from './AddedColumns'
 import { LineList } from './LineList'
+import { useOwnForms } from './OwnForms'
 import { Picker } from './Picker'
 import { cellsOf, encoded, tally } from './queries'
 import css from './reports.module.css'
@@ -33,12 +38,48 @@ import { type Report, type ReportCell, type ReportLine, type ReportOrder, type T
 import { reportsPaths } from './paths'
 import { reportsTexts } from './texts'
 
+/** The attachment that the address names, or the form that has been made of it. */
+function useAttachment() {
+  const { t } = useWords(reportsTexts)
+  const api = useApi()
+  const [collection = '', record = '', file = ''] = (new URLSearchParams(useSearch()).get('from') ?? '').split('/')
+  const forms = useOwnForms(file !== '')
+  const read = useQuery({
+    queryKey: ['attached template', collection, record, file],
+    queryFn: async (): Promise<Template> => {
+      const [{ files }, content] = await Promise.all([
+        api.record(collection, record),
+        api.fileContent(collection, record, file),
+      ])
+      const name = files?.find(({ hash }) => hash === file)?.name ?? ''
+      return {
+        id: 0,
+        name,
+        workbook: await encoded(new File([content], name), t),
+        source: { collection, record, file },
+      }
+    },
+    enabled: forms.isSuccess && file !== '',
+    staleTime: Infinity,
+    gcTime: 0,
+    retry: false,
+  })
+  // An outdated list may still have a form that she has removed in order to make it again.
+  const made = (forms.isFetching ? [] : forms.data)?.find(
+    ({ source }) => source?.record === record && source.file === file,
+  )
+  return { template: read.data, made, error: forms.error ?? read.error, loading: forms.isLoading || read.isLoading }
+}
+
 export function RequestPage() {
   const { t } = useWords(reportsTexts)
   const now = useNow()
   const forget = useRef<() => void>(null)
   const files = useRef(0)
-  const [template, setTemplate] = useState<Template | null>(null)
+  const own = useSeat() !== 'province'
+  const attached = useAttachment()
+  const [chosen, setTemplate] = useState<Template>()
+  const template = chosen ?? attached.template ?? null
   const read = useMutation({
     mutationFn: async (file: File) =>
       setTemplate({ id: ++files.current, name: file.name, workbook: await encoded(file, t) }),
@@ -60,14 +101,18 @@ export function RequestPage() {
       )}
     </FileButton>
   )
+  if (attached.made && !chosen) return <Redirect replace to={reportsPaths.report(attached.made.id)} />
+  const error = read.error ?? (chosen ? null : attached.error)
   return (
     <div className={css.dropArea} onDrop={drop} onDragOver={(event) => event.preventDefault()}>
-      <Page title={t('reports.request')} actions={choose} width="full" className={css.page}>
-        {read.isError && <ProblemNote error={read.error} />}
-        {template === null || now === null ? (
+      <Page title={t(own ? 'reports.own.begin' : 'reports.request')} actions={choose} width="full" className={css.page}>
+        {error !== null && <ProblemNote error={error} />}
+        {attached.loading ? (
+          <Reading />
+        ) : template === null || now === null ? (
           <p className={css.drop}>{t('reports.drop')}</p>
         ) : (
-          <Tying key={template.id} template={template} now={now} />
+          <Tying key={template.id} template={template} now={now} own={own} />
         )}
       </Page>
     </div>
@@ -87,9 +132,9 @@ type Typing = {
   communes?: string[]
 }
 
-function Tying({ template, now }: { template: Template; now: number }) {
+function Tying({ template, now, own: atOffice }: { template: Template; now: number; own: boolean }) {
   const { t } = useWords(reportsTexts)
-  const joined = useJoined().data ?? []
+  const joined = useJoined(!atOffice).data ?? []
   const [picked, setPicked] = useState<string>()
   // No draft keeps a file, so this one is continued when the same file is chosen again.
   const contents = useMemo(() => fingerprint(template.workbook), [template])
@@ -100,10 +145,10 @@ function Tying({ template, now }: { template: Template; now: number }) {
   const set = (change: Typing) => setTyping((last) => ({ ...last, ...change }))
   const [focus, setFocus] = useState<Focus>({ after: null })
   // The centre has no records in which to try a tie.
-  const commune = useAtCentre() ? undefined : (picked ?? joined[0]?.code)
+  const commune = useAtCentre() || atOffice ? undefined : (picked ?? joined[0]?.code)
   const { page, ties, lines, error, counting, choose } = useTying(
     template,
-    commune === undefined ? undefined : { commune, ...typing.period },
+    atOffice ? typing.period : commune === undefined ? undefined : { commune, ...typing.period },
     typing.ties,
     (changed) => set({ ties: changed }),
   )
@@ -138,6 +183,9 @@ function Tying({ template, now }: { template: Template; now: number }) {
           {counts.all > 0 && <span>{t('reports.willFill', { n: counts.register, of: counts.all })}</span>}
           {listed > 0 && <span>{t('reports.tie.listed', { n: listed })}</span>}
           {waiting > 0 && <b>{t('reports.tie.waiting', { n: waiting })}</b>}
+          {atOffice && (
+            <span>{t('reports.own.trial', { from: showDate(page.tying.from), to: showDate(page.tying.to) })}</span>
+          )}
         </p>
         {commune !== undefined && (
           <NativeSelect
@@ -161,7 +209,7 @@ function Tying({ template, now }: { template: Template; now: number }) {
             onChoose={open}
             anyCell
           />
-          <TrialTotal total={page.tying.total} />
+          {!atOffice && <TrialTotal total={page.tying.total} />}
           <LineList lines={lines} current={line?.tie.line} onOpen={(key) => setFocus({ line: key })} />
         </div>
         <aside className={css.side}>
@@ -207,7 +255,11 @@ function Tying({ template, now }: { template: Template; now: number }) {
           <Withheld parts={page.withheld} asking />
           <Order
             template={template}
-            report={page.report}
+            report={
+              atOffice
+                ? { ...page.report, own: true, disaster: false, from: page.tying.from, to: page.tying.to }
+                : page.report
+            }
             ties={ties}
             waiting={waiting}
             now={now}
@@ -281,7 +333,8 @@ type OrderProps = {
 }
 
 function Order({ template, report, ties, waiting, now, typing, set, draft, children }: OrderProps) {
-  const { name: file, workbook } = template
+  const { name: file, workbook, source } = template
+  const { own } = report
   const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   const once = useSendOnce()
@@ -300,7 +353,7 @@ function Order({ template, report, ties, waiting, now, typing, set, draft, child
   const [tried, setTried] = useState(false)
   const [confirming, setConfirming] = useState(false)
   const send = useMutation({
-    mutationFn: (order: ReportOrder) => once(order, (key) => api.requestReport(order, key)),
+    mutationFn: (request: () => Promise<{ id: string }>) => request(),
     onSuccess: ({ id }) => {
       draft.saved()
       navigate(reportsPaths.report(id))
@@ -313,8 +366,11 @@ function Order({ template, report, ties, waiting, now, typing, set, draft, child
   const submit = () => {
     setTried(true)
     send.reset()
-    setConfirming(dates !== null)
+    if (!own) setConfirming(dates !== null)
+    else if (from !== null && to !== null)
+      send.mutate(() => api.addOwnForm({ workbook, ties, title, from, to, ...(source && { source }) }))
   }
+  const request = (order: ReportOrder) => send.mutate(() => once(order, (key) => api.requestReport(order, key)))
   const type = (texts: typeof typed) => {
     const [first, last] = [readDay(texts.from, now), readDay(texts.to, now)]
     const isPeriod = first !== null && last !== null && first <= last
@@ -328,7 +384,13 @@ function Order({ template, report, ties, waiting, now, typing, set, draft, child
   })
   return (
     <>
-      <Form className={css.form} draft={draft} submitLabel={t('reports.requestDo')} onSubmit={submit}>
+      <Form
+        className={css.form}
+        draft={draft}
+        submitLabel={t(own ? 'reports.own.start' : 'reports.requestDo')}
+        onSubmit={submit}
+        {...(own && { mutation: send })}
+      >
         <TextInput
           label={t('reports.name')}
           maxLength={300}
@@ -337,15 +399,21 @@ function Order({ template, report, ties, waiting, now, typing, set, draft, child
         />
         <DateField label={t('reports.from')} {...date('from', from)} />
         <DateField label={t('reports.to')} {...date('to', to)} />
-        <DateField label={t('reports.deadline')} {...date('due', due)} />
-        <CommunePicker value={communes} onChange={(chosen) => set({ communes: chosen })} />
-        <Checkbox
-          label={t('reports.daily')}
-          checked={disaster}
-          onChange={(event) => set({ disaster: event.currentTarget.checked })}
-        />
-        {waiting > 0 && <Note tone="wait">{t('reports.tie.unconfirmed', { n: waiting })}</Note>}
-        <small>{t('reports.tie.older')}</small>
+        {!own && (
+          <>
+            <DateField label={t('reports.deadline')} {...date('due', due)} />
+            <CommunePicker value={communes} onChange={(chosen) => set({ communes: chosen })} />
+            <Checkbox
+              label={t('reports.daily')}
+              checked={disaster}
+              onChange={(event) => set({ disaster: event.currentTarget.checked })}
+            />
+          </>
+        )}
+        {waiting > 0 && (
+          <Note tone="wait">{t(own ? 'reports.own.unconfirmed' : 'reports.tie.unconfirmed', { n: waiting })}</Note>
+        )}
+        {!own && <small>{t('reports.tie.older')}</small>}
       </Form>
       {confirming && dates !== null && (
         <FormDialog
@@ -355,7 +423,7 @@ function Order({ template, report, ties, waiting, now, typing, set, draft, child
           submitLabel={t('totals.confirmDo')}
           cancelLabel={t('app.close')}
           onClose={() => setConfirming(false)}
-          onSubmit={() => send.mutate({ workbook, ties, title, ...dates, disaster, communes })}
+          onSubmit={() => request({ workbook, ties, title, ...dates, disaster, communes })}
         >
           <p>{t('totals.confirmHint')}</p>
           {children}

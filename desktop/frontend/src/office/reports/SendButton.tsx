@@ -9,7 +9,7 @@ import { DialogSubject } from '../../base/ui/Dialog'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Differences } from './Differences'
-import { answeredInWords, cellsOf, tally, useHasProvince, useReportChange } from './queries'
+import { answeredInWords, cellsOf, tally, useReportChange, useUnsent } from './queries'
 import { type ReportPage, reportsCalls } from './calls'
 import { ShortNote } from '../dossiers/portal/ShortLists'
 import { reportsTexts } from './texts'
@@ -23,8 +23,8 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
   const [final, setFinal] = useState(false)
   const { last, empty, register } = tally(page)
   const inWords = answeredInWords(page)
-  const { disaster, to } = page.report
-  const unsent = !useHasProvince() && disaster
+  const { disaster, own, to } = page.report
+  const unsent = useUnsent(page.report)
   const name = t(unsent ? 'relief.keep' : 'reports.send')
   const close = () => {
     setOpened(false)
@@ -48,13 +48,15 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
         {disaster ? <OpenRanges page={page} /> : <Differences page={page} />}
         <WrongCell page={page} />
         <Warnings page={page} />
-        {inWords.length > 0 && <Note tone="wait">{t('reports.inWords', { n: inWords.length, name: inWords[0] })}</Note>}
+        {inWords.length > 0 && !own && (
+          <Note tone="wait">{t('reports.inWords', { n: inWords.length, name: inWords[0] })}</Note>
+        )}
         {last > 0 && !disaster && <Note tone="wait">{t('reports.stillLast', { n: last })}</Note>}
-        {empty > 0 && !unsent && <Note tone="plain">{t('reports.stillEmpty', { n: empty })}</Note>}
+        {empty > 0 && !(unsent && disaster) && <Note tone="plain">{t('reports.stillEmpty', { n: empty })}</Note>}
         {!disaster && register > 0 && now !== null && officeDay(now) <= to && (
           <Note tone="plain">{t('reports.running')}</Note>
         )}
-        <p>{t(unsent ? 'relief.keepHint' : 'reports.sendHint')}</p>
+        <p>{t(own ? 'reports.own.keepHint' : unsent ? 'relief.keepHint' : 'reports.sendHint')}</p>
         {disaster && (
           <Checkbox
             label={t('reports.final')}

@@ -6,6 +6,7 @@ import { keyed } from '../../base/api/idempotency'
 export type AffectedHousehold = Schemas['AffectedHousehold']
 export type ReliefList = Schemas['ReliefList']
 export type Report = Schemas['Report']
+export type FormSource = Schemas['FormSource']
 export type ReportPage = Schemas['ReportPage']
 export type ReportBlock = Schemas['ReportBlock']
 export type ReportCell = Schemas['ReportCell']
@@ -53,6 +54,10 @@ export const reportsCalls = ({ client, run }: Transport) => ({
     run(client.POST('/api/v0/reports/{id}/total', { ...at({ id }), body: { version, confirmed } })),
   previewReport: (body: Schemas['ReportTemplate']) => run(client.POST('/api/v0/reports/preview', { body })),
   requestReport: (body: ReportOrder, key: string) => run(client.POST('/api/v0/reports', { body, ...keyed(key) })),
+  ownForms: () => run(client.GET('/api/v0/own-forms')),
+  addOwnForm: (body: Schemas['OwnFormOrder']) => run(client.POST('/api/v0/own-forms', { body })),
+  removeOwnForm: (id: string, removed: boolean) =>
+    run(client.PUT('/api/v0/own-forms/{id}/removed', { ...at({ id }), body: { removed } })),
   beginDisaster: (body: Schemas['DisasterInputBody'], key: string) =>
     run(client.POST('/api/v0/reports/disaster', { body, ...keyed(key) })),
   fileDisaster: (id: string, body: Filing) => run(client.POST('/api/v0/reports/{id}/filing', { ...at({ id }), body })),

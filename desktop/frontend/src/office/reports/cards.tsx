@@ -8,7 +8,7 @@ import { useWords } from '../../base/i18n'
 import { captionOf } from '../../feature/record/naming'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { TickMark } from '../../base/ui/Tick'
-import { useHasProvince, groupedValue } from './queries'
+import { useUnsent, groupedValue } from './queries'
 import css from './reports.module.css'
 import { type ReportCell, type ReportPage, reportsCalls } from './calls'
 import { reportsTexts } from './texts'
@@ -110,7 +110,7 @@ export function Sendings({
   onOpen: (sending: number) => void
 }) {
   const { t } = useWords(reportsTexts)
-  const unsent = !useHasProvince() && report.disaster
+  const unsent = useUnsent(report)
   const [expanded, setExpanded] = useState(false)
   if (!sendings) return null
   // A disaster has many, and only the last matters in the storm.

@@ -5,7 +5,7 @@ import { useApi, useNode, useRights } from '../../base/api/queries'
 import type { Translate } from '../../base/i18n'
 import { saveFile } from '../../base/ui/saveFile'
 import { useKeepsHouseholds } from '../people/households/rights'
-import { type ReportCell, type ReportPage, type Which, reportsCalls } from './calls'
+import { type Report, type ReportCell, type ReportPage, type Which, reportsCalls } from './calls'
 import type { reportsFirstTexts } from './texts.first'
 
 export function useReports(enabled = true) {
@@ -18,6 +18,14 @@ export function useHasProvince() {
   const node = useNode().data
   return node?.province !== '' || node.role === 'province'
 }
+
+/** Whether a report's figures are recorded at the office instead of sent. */
+export function useUnsent({ disaster, own }: Report) {
+  return (!useHasProvince() && disaster) || own === true
+}
+
+/** The label of the button that reopens a report. */
+export const againOf = ({ own }: Report) => (own ? 'reports.own.again' : 'reports.again')
 
 /** A commune's disaster reports, or null for somebody who can't have any. */
 export function useOwnDisasters() {

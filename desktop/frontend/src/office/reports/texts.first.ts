@@ -25,6 +25,7 @@ export const reportsFirstTexts = defineTexts({
       },
     },
     title: 'Báo cáo',
+    fillThis: 'Điền biểu này',
     due: 'hạn {{at}}',
     overdue: 'quá hạn từ {{at}}',
     sentAt: 'gửi lúc {{at}}',

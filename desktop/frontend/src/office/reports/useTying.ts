@@ -2,10 +2,10 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
-import { type ReportLine, type ReportTrial, type Tie, reportsCalls } from './calls'
+import { type FormSource, type ReportLine, type ReportTrial, type Tie, reportsCalls } from './calls'
 
 /** `id` tells one chosen file from the next without comparing their contents. */
-export type Template = { id: number; name: string; workbook: string }
+export type Template = { id: number; name: string; workbook: string; source?: FormSource }
 
 /** `changed` are all ties once the clerk has changed one. */
 export function useTying(
