@@ -26,7 +26,16 @@ const groups = {
     'registers',
     '*',
   ],
-  people: ['hamletForms', 'households', 'c/households', 'c/residents', 'c/payments', 'c/hamlets', 'duplicates'],
+  people: [
+    'hamletForms',
+    'hamletQuestions',
+    'households',
+    'c/households',
+    'c/residents',
+    'c/payments',
+    'c/hamlets',
+    'duplicates',
+  ],
   work: [
     'today',
     'reminders',

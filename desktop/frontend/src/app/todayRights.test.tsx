@@ -84,6 +84,11 @@ const kinds: Record<keyof Sources['errands'] | keyof Sources['others'], Kind> = 
     texts: ['77 '],
     answers: { hamletCounts: answer({ in_use: true, waiting: 77, settled: 0 }) },
   },
+  hamletQuestions: {
+    mayAct: writes,
+    texts: ['due-request'],
+    answers: { waitingHamletRequests: answer({ items: [{ id: 'q', title: 'due-request', answered: 1, hamlets: 2 }] }) },
+  },
   yearEnd: { mayAct: leads, texts: ['Còn 7 sổ chưa khóa'], answers: { booksDue: answer({ year: 2025, open: 7 }) } },
   documents: {
     mayAct: writes,
@@ -108,7 +113,10 @@ const kinds: Record<keyof Sources['errands'] | keyof Sources['others'], Kind> = 
   },
 }
 
-const schema = { ...usualSchema, collections: [boats, { ...boats, id: 'score_rules' }, { ...boats, id: outgoing }] }
+const schema = {
+  ...usualSchema,
+  collections: [boats, ...['score_rules', 'hamlet_questions', outgoing].map((id) => ({ ...boats, id }))],
+}
 
 function FirstPage() {
   const { route, page } = useMatchedRoute()

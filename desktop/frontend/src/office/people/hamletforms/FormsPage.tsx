@@ -16,6 +16,7 @@ import { focusRow, Table, type Column } from '../../../base/ui/Table'
 import { TabBar, Tabs } from '../../../base/ui/Tabs'
 import { SearchBox } from '../../../feature/list/SearchBox'
 import { useSelection } from '../../../feature/list/useSelection'
+import { RequestsLink } from '../hamletquestions/RequestsLink'
 import { hamletFormsCalls, type HamletForm, type HamletOutcome } from './calls'
 import { EraseDialog } from './EraseDialog'
 import { HamletFormDialog } from './FormDialog'
@@ -55,6 +56,7 @@ export function FormsPage() {
       }
       actions={
         <>
+          <RequestsLink />
           {may('manage') && (search.state !== 'waiting' || !may('read')) && (
             <Button variant="default" onClick={() => setErasing(true)}>
               {t('inbound.erase')}

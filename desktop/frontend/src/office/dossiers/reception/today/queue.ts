@@ -12,6 +12,9 @@ import { booksPaths } from '../../../registers/books/paths'
 import { hamletFormsPaths } from '../../../people/hamletforms/paths'
 import { useHamletCounts } from '../../../people/hamletforms/queries'
 import { hamletFormsFirstTexts } from '../../../people/hamletforms/texts.first'
+import { hamletQuestionsPaths } from '../../../people/hamletquestions/paths'
+import { useWaitingRequests } from '../../../people/hamletquestions/queries'
+import { hamletQuestionsFirstTexts } from '../../../people/hamletquestions/texts.first'
 import { total } from '../../../registers/inbox/counts'
 import { useInboxCounts } from '../../../registers/inbox/queries'
 import { useLeaderRows } from '../../../overview/queries'
@@ -32,7 +35,7 @@ export type Errand = {
   due_ms?: number
 }
 
-type ErrandKind = 'directives' | 'reports' | 'sheets' | 'changedSheets' | 'hamletForms' | 'yearEnd'
+type ErrandKind = 'directives' | 'reports' | 'sheets' | 'changedSheets' | 'hamletForms' | 'hamletQuestions' | 'yearEnd'
 
 /** The decisions and notices, which a server and an officer who reads no records have too. */
 export function useMessages() {
@@ -44,7 +47,7 @@ export function useMessages() {
 
 /** `count` is what waits for her decision or her reading. It leaves out the ordinary work on records. */
 export function useQueue(enabled: boolean, limit = firstRows) {
-  const { t } = useWords(todayTexts, hamletFormsFirstTexts)
+  const { t } = useWords(todayTexts, hamletFormsFirstTexts, hamletQuestionsFirstTexts)
   const writes = useRights().may('write') && enabled
   const inProvince = Boolean(useNode().data?.province)
   const approvals = useLeaderRows('approvals', Math.min(limit, 200), enabled)
@@ -76,6 +79,15 @@ export function useQueue(enabled: boolean, limit = firstRows) {
     sheets: useWaitingSheets().map(review),
     changedSheets: useChangedSheets().map(review),
     hamletForms: [],
+    hamletQuestions: useWaitingRequests(writes).map((line) => ({
+      to: hamletQuestionsPaths.request(line.id),
+      name: t('hamletQuestions.title'),
+      text: line.title,
+      detail: line.differs ? t('hamletQuestions.differs') : t('hamletQuestions.count', line),
+      due_ms: line.due_ms ?? 0,
+      action: t('queue.review'),
+      icon: 'message',
+    })),
     yearEnd: [],
   }
   if (writes && forms > 0) {

@@ -1,0 +1,129 @@
+import { fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { expect, it, vi } from 'vitest'
+import { nodeState, schema as usualSchema } from '../../../testkit/pack'
+import { draw, fakeApi } from '../../../testkit/render'
+import { AskDialog } from './AskDialog'
+import type { Answer, Grid, hamletQuestionsCalls, Row } from './calls'
+import { GridPage } from './GridPage'
+
+const copyText = vi.hoisted(() => vi.fn((_text: string) => Promise.resolve(true)))
+vi.mock('../../../base/ui/clipboard', () => ({ copyText }))
+
+const at = Date.parse('2026-11-23T09:12:00+07:00')
+const answer = (id: string, n: string, more?: Partial<Answer>) => ({ id, values: { 1: n }, received_ms: at, ...more })
+const row = (name: string, more: Partial<Row> = {}): Row => ({
+  ...{ hamlet: name, name, cells: [{}, {}], answers: [], replaced: [] },
+  ...more,
+})
+const rows = [
+  row('Khe', { telephone: '0000 771 527' }),
+  row('Xa', { obstacle: 'not_sent' }),
+  row('Suối', { opened_ms: at }),
+  row('Hạ', { cells: [{ differs: true }, {}], answers: [answer('a', '1'), answer('b', '2', { officer: 'Hoa' })] }),
+  row('Đoài', {
+    cells: [{ value: '0', number: 0 }, {}],
+    answers: [answer('d', '0', { late: true })],
+    replaced: [answer('c', '4')],
+  }),
+]
+const grid: Grid = {
+  request: {
+    ...{ id: 'q', title: 'Gia súc chết rét', text: 'Đếm từ 05/01.', asked_ms: at, due_ms: at, officer: 'Hoa' },
+    ...{ closed: false, withdrawn: false, hamlets: rows.map(({ hamlet }) => hamlet) },
+    questions: [
+      { key: '1', label: 'Trâu chết', kind: 'number', unit: 'con' },
+      { key: '2', label: 'Bò chết', kind: 'number' },
+    ],
+  },
+  rows,
+  answered: 2,
+  totals: [
+    { sum: 0, hamlets: 1, at_least: true },
+    { sum: 0, hamlets: 0, at_least: true },
+  ],
+}
+
+const saved = () => vi.fn(() => Promise.resolve({ id: 'q' }))
+const items = [
+  { code: 'Hạ', label: { vi: 'Hạ', en: 'Hạ' } },
+  { code: 'Cũ', label: { vi: 'Cũ', en: 'Cũ' }, successor: 'Hạ' },
+]
+const newApi = () =>
+  fakeApi<typeof hamletQuestionsCalls>({
+    askHamlets: saved(),
+    answerForHamlet: saved(),
+    schema: () => Promise.resolve({ ...usualSchema, code_lists: { Thon: { items } } } as never),
+    node: () => Promise.resolve({ ...nodeState, province: 'Cao Bằng', province_link: { state: 'down', since_ms: at } }),
+  })
+const type = (label: string | RegExp, value: string) =>
+  fireEvent.change(screen.getByLabelText(label), { target: { value } })
+const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }))
+
+it('never shows silence as 0, and says what a total and its news cover', async () => {
+  await draw(<GridPage grid={grid} />, { api: newApi() })
+  await screen.findByText(/Tin từ tỉnh tính tới 9:12/)
+  const shown = screen.getAllByRole('row').slice(1)
+  expect(shown.map((line) => [...line.children].slice(0, 4).map((cell) => cell.textContent.trim()))).toEqual([
+    ['Khe', '–', '–', 'Chưa mở'],
+    ['Xa', '–', '–', 'Chưa tới tỉnh'],
+    ['Suối', '–', '–', expect.stringMatching(/^Đã mở lúc 9:12.*, chưa trả lời$/)],
+    ['Hạ', 'Khác nhau', '–', 'Trả lời khác nhau'],
+    ['Đoài', '0', '–', expect.stringMatching(/sửa từ 4; – · đến sau khi đóng$/)],
+    ['2 trên 5 thôn', '≥ 0 (1 trên 5 thôn)', '–', expect.stringContaining('Tin từ tỉnh')],
+  ])
+  expect(screen.getByRole('link', { name: /0000 771 527/ }).getAttribute('href')).toBe('tel:0000771527')
+})
+
+it('copies only the words of a request for Zalo', async () => {
+  await draw(<GridPage grid={grid} />, { api: newApi() })
+  await press('Chép cho Zalo')
+  await screen.findByText(/Đã chép/)
+  expect(copyText).toHaveBeenCalledWith(
+    'Gia súc chết rét\nĐếm từ 05/01.\n1. Trâu chết (con)\n2. Bò chết\nHạn 23/11/2026 09:12',
+  )
+})
+
+it('settles only the answers that she saw when she began, and refuses a number that it cannot read', async () => {
+  const api = newApi()
+  const { rerender } = await draw(<GridPage grid={grid} />, { api })
+  await press('Chốt')
+  await screen.findByRole('dialog')
+  const later = rows.map((one) => ({ ...one, answers: [...one.answers, answer('later', '9')] }))
+  rerender(<GridPage grid={{ ...grid, rows: later }} />)
+  type('Trâu chết (con)', 'vài')
+  await press('Lưu')
+  await within(screen.getByRole('dialog')).findAllByText(/Hãy ghi một số/)
+  type('Trâu chết (con)', '1,125 con')
+  await waitFor(async () => {
+    await press('Lưu')
+    expect(api.answerForHamlet).toHaveBeenCalled()
+  })
+  expect(api.answerForHamlet).toHaveBeenCalledWith('q', {
+    hamlet: 'Hạ',
+    values: { 1: '1.1250', 2: '' },
+    seen: ['a', 'b'],
+  })
+})
+
+it('asks all hamlets that still exist, and needs a deadline only for questions', async () => {
+  const api = newApi()
+  await draw(<AskDialog close={() => {}} />, { api })
+  await screen.findByLabelText('Tất cả 1 thôn')
+  screen.getByText(/Đừng ghi tên/)
+  screen.getByRole('button', { name: 'Gửi thông báo' })
+  type(/Tiêu đề/, 'Rét')
+  await press('Thêm câu hỏi')
+  type('Câu hỏi 1', 'Trâu chết')
+  await press('Gửi câu hỏi')
+  await screen.findAllByText(/Hãy ghi ngày giờ/)
+  type(/Hạn trả lời/, '24/11/2026 17:00')
+  await waitFor(async () => {
+    await press('Gửi câu hỏi')
+    expect(api.askHamlets).toHaveBeenCalled()
+  })
+  const questions = [{ kind: 'number', label: 'Trâu chết' }]
+  expect(api.askHamlets).toHaveBeenCalledWith(
+    { title: 'Rét', text: '', report: '', hamlets: ['Hạ'], questions, due_ms: Date.parse('2026-11-24T17:00+07:00') },
+    expect.any(String),
+  )
+})

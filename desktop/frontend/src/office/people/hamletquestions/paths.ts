@@ -1,0 +1,4 @@
+export const hamletQuestionsPaths = {
+  requests: '/hamlet-questions',
+  request: (id: string) => `/hamlet-questions/${id}`,
+}
