@@ -425,7 +425,8 @@ func TestAnswersThatTheRegisterNoLongerTakesAreShownAndNeverDroppedUnseen(t *tes
 func TestAFormOfAnUnknownRegisterIsShownAndCanBeReturned(t *testing.T) {
 	n := newNetwork(t)
 	id := n.arrived(RegisterForm+"tinh_dan", []answer{{"tinh_chu", "Chủ hộ", "Lý A Chứ"}})
-	if got := n.box.details(id).Answers; !slices.Equal(got, []HamletFormAnswer{{"tinh_chu", "Chủ hộ", "Lý A Chứ", true}}) {
+	got := n.box.details(id).Answers
+	if !slices.Equal(got, []HamletFormAnswer{{"tinh_chu", "Chủ hộ", "Lý A Chứ", true}}) {
 		t.Errorf("the answers are %v", got)
 	}
 	wantRefusal(t, n.box.enterTogether("", id)[0], errNoRegister)

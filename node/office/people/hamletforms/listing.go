@@ -269,7 +269,7 @@ type HamletFormDetails struct {
 	WrittenMS int64              `json:"written_ms" doc:"By the phone's clock, which may be wrong."`
 	Answers   []HamletFormAnswer `json:"answers" nullable:"false"`
 	Values    map[string]any     `json:"values" doc:"While it waits: what is proposed for a new record."`
-	Update    map[string]any     `json:"update,omitempty" doc:"What is proposed for the listed record. Null empties a field."`
+	Update    map[string]any     `json:"update,omitempty" doc:"Proposed for the listed record. Null empties a field."`
 	Amends    bool               `json:"amends,omitempty" doc:"The listed record is that of a form which it corrects."`
 }
 

@@ -29,13 +29,13 @@ type HamletRow struct {
 	Hamlet   string         `json:"hamlet" doc:"Its code."`
 	Name     string         `json:"name"`
 	Cells    []HamletCell   `json:"cells" nullable:"false" doc:"One for each question."`
-	Answers  []HamletAnswer `json:"answers" nullable:"false" doc:"Those that nothing replaces, oldest first. None: it is silent."`
+	Answers  []HamletAnswer `json:"answers" nullable:"false" doc:"Those that nothing replaces, oldest first."`
 	Replaced []HamletAnswer `json:"replaced" nullable:"false" doc:"Oldest first."`
 	OpenedMS int64          `json:"opened_ms,omitempty" doc:"When its head first opened the request."`
 
-	// Only the page's own route fills these in.
+	// Only the page's own route fills these in. An obstacle says why the phone of a silent hamlet can't have the request.
 	Telephone string `json:"telephone,omitempty"`
-	Obstacle  string `json:"obstacle,omitempty" enum:"no_phones,old_province,no_slip,not_sent" doc:"Why no phone has it."`
+	Obstacle  string `json:"obstacle,omitempty" enum:"no_phones,old_province,no_slip,not_sent,not_shown"`
 }
 
 // HamletCell is a hamlet's answer to one question.

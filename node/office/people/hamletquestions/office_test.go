@@ -285,7 +285,8 @@ func TestTheGridSaysWhyAPhoneCannotHaveARequest(t *testing.T) {
 	want := func(obstacle string) {
 		t.Helper()
 		rows := testkit.Must(w.box.View(t.Context(), id)).Rows
-		if got := rows[slices.IndexFunc(rows, func(r HamletRow) bool { return r.Hamlet == "Hạ" })].Obstacle; got != obstacle {
+		i := slices.IndexFunc(rows, func(r HamletRow) bool { return r.Hamlet == "Hạ" })
+		if got := rows[i].Obstacle; got != obstacle {
 			t.Errorf("the obstacle is %q, want %q", got, obstacle)
 		}
 	}
@@ -311,6 +312,12 @@ func TestTheGridSaysWhyAPhoneCannotHaveARequest(t *testing.T) {
 	want(notSent)
 	w.syncAll()
 	want("")
+	for range mostOffers {
+		w.Advance(time.Minute)
+		testkit.Must(w.box.Ask(t.Context(), "Hoa", w.request()))
+	}
+	w.syncAll()
+	want(notShown)
 }
 
 func TestSilentHamletsComeFirstWithTheirTelephones(t *testing.T) {

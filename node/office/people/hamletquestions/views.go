@@ -24,7 +24,8 @@ const (
 	noPhones    = "no_phones" // There is no province, or it serves no phones.
 	oldProvince = "old_province"
 	noSlip      = "no_slip"
-	notSent     = "not_sent" // The province lacks the request, or the hamlet's slip.
+	notSent     = "not_sent"  // The province lacks the request, or the hamlet's slip.
+	notShown    = "not_shown" // Newer requests have crowded it out, or its words are erased.
 )
 
 const telephone fields.Text = "SoDienThoai" // in the register of hamlets
@@ -48,10 +49,13 @@ func (s *Service) View(ctx context.Context, id string) (HamletGrid, error) {
 	})
 	for i, row := range grid.Rows {
 		grid.Rows[i].Telephone = cmp.Or(numbers[row.Hamlet], numbers[pack.Successors.Hamlets.Successor(row.Hamlet)])
-		grid.Rows[i].Obstacle = obstacleOf(row.Hamlet)
+		if row.rank() == 0 && err == nil {
+			grid.Rows[i].Obstacle, err = obstacleOf(row.Hamlet)
+		}
 	}
 	slices.SortStableFunc(grid.Rows, func(a, b HamletRow) int {
-		return cmp.Or(cmp.Compare(a.rank(), b.rank()), bytes.Compare(collation.NumericKey(a.Name), collation.NumericKey(b.Name)))
+		byName := bytes.Compare(collation.NumericKey(a.Name), collation.NumericKey(b.Name))
+		return cmp.Or(cmp.Compare(a.rank(), b.rank()), byName)
 	})
 	return grid, err
 }
@@ -73,7 +77,7 @@ func (row HamletRow) rank() int {
 }
 
 // obstacles returns a function that says why a hamlet's phone can't have an open request, or "" if it can.
-func (s *Service) obstacles(ctx context.Context, r HamletRequest) (func(hamlet string) string, error) {
+func (s *Service) obstacles(ctx context.Context, r HamletRequest) (func(hamlet string) (string, error), error) {
 	slips, err := (&hamletforms.Service{Env: s.Env, PhoneAddress: slipcode.PhoneAddress}).ListSlips(ctx)
 	if err != nil {
 		return nil, err
@@ -95,18 +99,25 @@ func (s *Service) obstacles(ctx context.Context, r HamletRequest) (func(hamlet s
 			works[hamlet] = works[hamlet] || slip.AtProvince
 		}
 	}
-	return func(hamlet string) string {
+	phones := Intake{Forms: &hamletforms.Intake{Env: s.Env}} // It works out from our records what the province offers.
+	return func(hamlet string) (string, error) {
 		switch atProvince, hasSlip := works[hamlet]; {
 		case !slips.PhonesOn:
-			return noPhones
+			return noPhones, nil
 		case len(serving) == 0:
-			return oldProvince
+			return oldProvince, nil
 		case !hasSlip:
-			return noSlip
-		case !r.Closed && (!atProvince || stored.Tick < node.Province):
-			return notSent
+			return noSlip, nil
+		case r.Closed:
+			return "", nil
+		case !atProvince || stored.Tick < node.Province:
+			return notSent, nil
 		}
-		return ""
+		offers, _, err := phones.Offered(hamletforms.Sender{Scope: s.Scope, Hamlet: hamlet})
+		if slices.ContainsFunc(offers, func(o Offer) bool { return o.ID == FormPrefix+r.ID }) {
+			return "", err
+		}
+		return notShown, err
 	}, err
 }
 
