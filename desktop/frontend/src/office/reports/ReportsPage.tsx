@@ -12,6 +12,7 @@ import { useNow } from '../../base/api/useNow'
 import { useSeat } from '../../base/api/seat'
 import { Card, Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
+import { RequestsLink } from '../people/hamletquestions/RequestsLink'
 import { BeginDisaster } from './BeginDisaster'
 import { Deadline, Facts } from './Facts'
 import { OneReport } from './OneReport'
@@ -73,6 +74,7 @@ function List() {
   const apart = useApart() // The form for disasters is the People's Committee's.
   const actions = may('write') && (
     <>
+      <RequestsLink />
       {!apart && (joined || atCommune) && (
         <Button variant="default" onClick={() => setDisaster(true)}>
           {t('reports.disaster')}
