@@ -119,3 +119,22 @@ func TestPassingOnAnEnteredFormErasesItsHouseholdToo(t *testing.T) {
 		t.Errorf("the household has %v", got)
 	}
 }
+
+func TestACitizensRequestErasesTheWordsOfAQuestionAndAnAnswerThatNameHer(t *testing.T) {
+	o := newOffice(t)
+	dossier := o.dossier(name)
+	question := o.add("hamlet_questions", map[string]any{"TieuDe": "Rét", "NoiDung": "Nhà bà " + name + " thế nào?"})
+	answer := o.add("hamlet_answers", map[string]any{"GiaTri": []string{"1: 7"}, "LoiDap": []string{"2: bà " + name}})
+	var found []string
+	for _, holding := range testkit.Must(o.Holdings(t.Context(), dossier, seesAll)) {
+		found = append(found, holding.Ref)
+	}
+	if !slices.Contains(found, question) || !slices.Contains(found, answer) {
+		t.Fatalf("her request finds %v", found)
+	}
+	check(t, o.erase("Theo đơn đề nghị", question, answer))
+	if q, a := o.record(question).Values, o.record(answer).Values; q["NoiDung"] != nil || a["LoiDap"] != nil ||
+		a["GiaTri"] == nil {
+		t.Errorf("the question has %v, and the answer %v", q, a)
+	}
+}

@@ -72,7 +72,17 @@ func newSerialOffice(t *testing.T) *office {
 	return o
 }
 
+// add saves a record, at a province if only that can create it.
 func (o *office) add(collection string, values map[string]any) string {
+	if c, known := o.cfg.Pack().Collection(collection); known && c.Erasable() && c.WrittenBy(schema.FromProvince) {
+		province := o.Province("00001")
+		ids := testkit.Must(province.SaveIn(o.t.Context(), []engine.Save{{
+			Keeper: c.KeptBy, Class: crdt.ClassRecords, Scope: o.cfg.OfficeScope,
+			Changes: []engine.Change{{Collection: collection, Values: values}},
+		}}))
+		o.Sync(o.box, province)
+		return collection + "/" + ids[0][0].String()
+	}
 	return collection + "/" + o.box.Create(collection, values).String()
 }
 

@@ -153,6 +153,7 @@ const queues: Record<keyof typeof kinds, string | { none: string }> = {
   messages: 'decisions',
   reminders: 'nobody',
   reports: { none: 'The province names a report from its deadline on.' },
+  hamletQuestions: { none: "It is the office's own question, with a deadline that it has set itself." },
   urgent: { none: 'The province names urgent work from its deadline on.' },
   changedSheets: { none: 'It is news for one officer, and nobody has to act.' },
   drafts: { none: "They are one officer's own, and never leave her machine." },
