@@ -397,7 +397,7 @@ func TestAnswersThatTheRegisterNoLongerTakesAreShownAndNeverDroppedUnseen(t *tes
 		{"tinh_chu", "Chủ", "Lý A Chứ"}, {"tinh_loai", "Loại", "tinh_ngua"}, {"tinh_so", "Số", "3"},
 		{"tinh_cu", "Ô cũ", "còn dùng"}, {"tinh_ngay", "Ngày", "2027-01-05"}, {"tinh_gia", "Giá", "5000000"},
 	})
-	want := []HamletFormAnswer{
+	want := []HamletFormLine{
 		{"tinh_chu", "Chủ hộ", "Lý A Chứ", false}, {"tinh_loai", "Loại", "tinh_ngua", true},
 		{"tinh_so", "Số con", "3 con", false}, {"tinh_cu", "Ô cũ", "còn dùng", true},
 		{"tinh_ngay", "Ngày tiêm", "05/01/2027", false}, {"tinh_gia", "Giá", "5000000 đồng", false},
@@ -426,7 +426,7 @@ func TestAFormOfAnUnknownRegisterIsShownAndCanBeReturned(t *testing.T) {
 	n := newNetwork(t)
 	id := n.arrived(RegisterForm+"tinh_dan", []answer{{"tinh_chu", "Chủ hộ", "Lý A Chứ"}})
 	got := n.box.details(id).Answers
-	if !slices.Equal(got, []HamletFormAnswer{{"tinh_chu", "Chủ hộ", "Lý A Chứ", true}}) {
+	if !slices.Equal(got, []HamletFormLine{{"tinh_chu", "Chủ hộ", "Lý A Chứ", true}}) {
 		t.Errorf("the answers are %v", got)
 	}
 	wantRefusal(t, n.box.enterTogether("", id)[0], errNoRegister)

@@ -266,15 +266,15 @@ func (v *visit) hamletOf(f received) string { return households.HamletName(v.pac
 // HamletFormDetails is a whole form.
 type HamletFormDetails struct {
 	HamletForm
-	WrittenMS int64              `json:"written_ms" doc:"By the phone's clock, which may be wrong."`
-	Answers   []HamletFormAnswer `json:"answers" nullable:"false"`
-	Values    map[string]any     `json:"values" doc:"While it waits: what is proposed for a new record."`
-	Update    map[string]any     `json:"update,omitempty" doc:"Proposed for the listed record. Null empties a field."`
-	Amends    bool               `json:"amends,omitempty" doc:"The listed record is that of a form which it corrects."`
+	WrittenMS int64            `json:"written_ms" doc:"By the phone's clock, which may be wrong."`
+	Answers   []HamletFormLine `json:"answers" nullable:"false"`
+	Values    map[string]any   `json:"values" doc:"While it waits: what is proposed for a new record."`
+	Update    map[string]any   `json:"update,omitempty" doc:"Proposed for the listed record. Null empties a field."`
+	Amends    bool             `json:"amends,omitempty" doc:"The listed record is that of a form which it corrects."`
 }
 
-// HamletFormAnswer is an answer, written out in Vietnamese.
-type HamletFormAnswer struct {
+// HamletFormLine is an answer, written out in Vietnamese.
+type HamletFormLine struct {
 	Name  string `json:"name"`
 	Label string `json:"label"`
 	Value string `json:"value"`
@@ -310,7 +310,7 @@ func (v *visit) describe(f received) (out HamletFormDetails, err error) {
 		Dead: forms.Dead.Get(f.values), Missing: forms.Missing.Get(f.values), Injured: forms.Injured.Get(f.values),
 		ReceivedMS: forms.Received.Get(f.values), Erased: isErased(f.values), Record: forms.Record.Get(f.values),
 		Reason: forms.Returned.Get(f.values), Photos: []string{},
-	}, WrittenMS: forms.Written.Get(f.values), Answers: []HamletFormAnswer{}, Values: map[string]any{}}
+	}, WrittenMS: forms.Written.Get(f.values), Answers: []HamletFormLine{}, Values: map[string]any{}}
 	if kind, is := forms.Danger.Lookup(f.values); is {
 		out.Name, out.Danger = "", DangerLabel(kind)
 	}
@@ -401,7 +401,7 @@ func (f received) question(name string) (Field, bool) {
 }
 
 // present prefers the pack's words to the phone's.
-func (f received) present(a answer) HamletFormAnswer {
+func (f received) present(a answer) HamletFormLine {
 	q, _ := f.question(a.Name)
 	if i := slices.IndexFunc(q.Choices, func(c Choice) bool { return c.Code == a.Value }); i >= 0 {
 		a.Value = q.Choices[i].Label
@@ -416,7 +416,7 @@ func (f received) present(a answer) HamletFormAnswer {
 		a.Value = strings.Join(day, "/")
 	}
 	a.Label, a.Value = cmp.Or(q.Label, a.Label, a.Name), strings.TrimSpace(a.Value+" "+q.Unit)
-	return HamletFormAnswer{Name: a.Name, Label: a.Label, Value: a.Value}
+	return HamletFormLine{Name: a.Name, Label: a.Label, Value: a.Value}
 }
 
 func (f received) summary() string {

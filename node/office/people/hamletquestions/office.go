@@ -105,15 +105,15 @@ func (s *Service) Ask(ctx context.Context, officer string, in NewHamletRequest) 
 	return ids[0].String(), nil
 }
 
-// TypedHamletAnswer is an answer that came by telephone or in person, or that settles differing ones.
-type TypedHamletAnswer struct {
+// HamletAnswerEntry is an answer that came by telephone or in person, or that settles differing ones.
+type HamletAnswerEntry struct {
 	Hamlet string            `json:"hamlet" maxLength:"200" doc:"Its code, as the grid's row has it."`
 	Values map[string]string `json:"values,omitempty" maxProperties:"8" doc:"By the question's key. A notice has none."`
 	Seen   []string          `json:"seen,omitempty" maxItems:"10000" doc:"The answers that she saw, which it replaces."`
 }
 
 // TypeIn saves an answer for a hamlet. One that arrived while she was typing isn't replaced.
-func (s *Service) TypeIn(ctx context.Context, officer, id string, in TypedHamletAnswer) error {
+func (s *Service) TypeIn(ctx context.Context, officer, id string, in HamletAnswerEntry) error {
 	s.saving.Lock()
 	defer s.saving.Unlock()
 	grid, err := ReadGrid(s.Unfiltered, s.Pack(), id)

@@ -110,7 +110,7 @@ func (w *coldWeek) grid(d desk, id string) HamletGrid {
 // typeIn saves an answer after a look at the grid, and returns the ID of its record.
 func (w *coldWeek) typeIn(d desk, id, hamlet string, values map[string]string) string {
 	seen := idsIn(w.grid(d, id).Rows...)
-	testkit.Check(w.t, d.TypeIn(w.t.Context(), "Hoa", id, TypedHamletAnswer{hamlet, values, seen}))
+	testkit.Check(w.t, d.TypeIn(w.t.Context(), "Hoa", id, HamletAnswerEntry{hamlet, values, seen}))
 	return slices.DeleteFunc(idsIn(w.grid(d, id).Rows...), func(id string) bool { return slices.Contains(seen, id) })[0]
 }
 
@@ -256,7 +256,7 @@ func TestAnAnswerThatArrivesWhileSheTypesIsAQuestion(t *testing.T) {
 	id := w.ask()
 	w.phone(id, "Hạ", buffaloes("7"))
 	w.syncAll()
-	testkit.Check(t, w.box.TypeIn(t.Context(), "Hoa", id, TypedHamletAnswer{Hamlet: "Hạ", Values: buffaloes("5")}))
+	testkit.Check(t, w.box.TypeIn(t.Context(), "Hoa", id, HamletAnswerEntry{Hamlet: "Hạ", Values: buffaloes("5")}))
 	if waiting := testkit.Must(w.box.Waiting()).Items; len(waiting) != 1 || !waiting[0].Differs {
 		t.Errorf("her first page has %+v", waiting)
 	}
@@ -444,7 +444,7 @@ func TestBadAnswersAreRefused(t *testing.T) {
 		nil, {"1": " "}, {"1": "-1"}, {"1": "1,5"}, {"1": "1e3"}, {"1": "0.12345"}, {"1": "1234567890123"}, {"2": "có"},
 		{"3": strings.Repeat("ê", MaxText+1)}, {"9": "1"},
 	} {
-		err := w.box.TypeIn(t.Context(), "Hoa", id, TypedHamletAnswer{Hamlet: "Hạ", Values: values})
+		err := w.box.TypeIn(t.Context(), "Hoa", id, HamletAnswerEntry{Hamlet: "Hạ", Values: values})
 		if node.CodeOf(err) != node.Invalid {
 			t.Errorf("%v: got %v", values, err)
 		}
@@ -455,7 +455,7 @@ func TestBadAnswersAreRefused(t *testing.T) {
 		t.Errorf("taking back a phone's answer: got %v", err)
 	}
 	testkit.Check(t, w.box.Close(t.Context(), "Hoa", id, true))
-	err := w.box.TypeIn(t.Context(), "Hoa", id, TypedHamletAnswer{Hamlet: "Hạ", Values: buffaloes("1")})
+	err := w.box.TypeIn(t.Context(), "Hoa", id, HamletAnswerEntry{Hamlet: "Hạ", Values: buffaloes("1")})
 	if node.CodeOf(err) != node.Conflict {
 		t.Errorf("after the withdrawal: got %v", err)
 	}

@@ -51,7 +51,7 @@ func (s *Service) Routes() []route.Route {
 				return HamletRequestSaved{id}, err
 			}),
 		route.New(route.Post(one+"/answers", schema.Write, "answer-for-hamlet", "Type in a hamlet's answer."),
-			func(ctx context.Context, by route.Caller, in *bodyInput[TypedHamletAnswer]) (HamletRequestSaved, error) {
+			func(ctx context.Context, by route.Caller, in *bodyInput[HamletAnswerEntry]) (HamletRequestSaved, error) {
 				return HamletRequestSaved{in.ID}, s.TypeIn(ctx, by.Officer.Name, in.ID, in.Body)
 			}),
 		route.New(route.Post(one, schema.Write, "change-hamlet-request",
