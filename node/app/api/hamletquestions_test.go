@@ -6,17 +6,21 @@ import (
 
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/office/people/hamletquestions"
+	"github.com/vungxa/vungxa/node/records/schema"
 )
 
 func TestOnlyOfficersAskTheHamletsAndARepeatedRequestAsksOnce(t *testing.T) {
 	var now func() time.Time
 	o := newOffice(t, func(c *options) {
-		env := part.Env{Unfiltered: c.engine, Pack: c.Pack, Scope: "c/03646", Now: c.Now}
+		pack := *c.Pack()
+		pack.CodeLists = map[string]*schema.CodeList{schema.HamletList: {
+			Records: "hamlets", Items: []schema.Item{{Code: "Khe Mẫu"}},
+		}}
+		env := part.Env{Unfiltered: c.engine, Pack: func() *schema.Pack { return &pack }, Scope: "c/03646", Now: c.Now}
 		c.Routes, now = append(c.Routes, hamletquestions.New(env).Routes()...), c.Now
 	})
 	o.doc = describeRoutes(Config{Routes: append(describedFeatures(), new(hamletquestions.Service).Routes()...)})
 	lan := o.signIn("lan")
-	lan.put("hamlets", fieldValues{"Ten": "Khe Mẫu"})
 	const all = "/api/v0/hamlet-questions"
 	request := fieldValues{
 		"title": "Gia súc chết rét", "due_ms": now().Add(time.Hour).UnixMilli(), "hamlets": []string{"Khe Mẫu"},

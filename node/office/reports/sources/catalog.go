@@ -170,7 +170,7 @@ func loadRegisters(pack *schema.Pack) ([]*register, []share, error) {
 		listed := slices.ContainsFunc(all, func(r *register) bool { return r.ID == c.ID })
 		if counted := countedOnly(c); counted != nil {
 			all = append(all, &register{ID: c.ID, collection: counted, Phrases: file.People[c.ID]})
-		} else if c.Erasable() && !c.Confidential && !listed {
+		} else if c.Erasable() && c.KeptBy == "" && !c.Confidential && !listed {
 			all = append(all, &register{ID: c.ID, Titles: []string{c.Label.VI}, collection: c})
 		}
 	}

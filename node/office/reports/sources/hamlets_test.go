@@ -27,3 +27,15 @@ func TestMergedHamletsAreOneRow(t *testing.T) {
 		t.Errorf("got %s, want %s", got.Encode(), want)
 	}
 }
+
+func TestAReportCountsNoRecordsThatTheProgramKeepsForItself(t *testing.T) {
+	registers, _, err := loadRegisters(must(packs.Commune()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, r := range registers {
+		if r.collection.KeptBy == "hamletquestions" {
+			t.Errorf("%s is offered, though it has an answer beside its corrections", r.ID)
+		}
+	}
+}
