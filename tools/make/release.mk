@@ -75,7 +75,7 @@ updates: $(UI)/dist/index.html $(if $(OLDER),,$(LATEST)) ## update real nodes fr
 	  -run '^TestUpdates$$/$(ONLY)' -v ./node/testkit/systemtest \
 	  -older $(CURDIR)/bin/vungxa-older -newer $(CURDIR)/bin/vungxa-newer
 
-upgrade: $(LATEST) ## upgrade a working province and centre of the latest release, roll back and restore; ONLY=rollback picks one
+upgrade: $(LATEST) $(UI)/node_modules/.stamp ## upgrade a working province and centre of the latest release, roll back and restore; ONLY=rollback picks one
 upgrade-older: $(BEFORE_V1) ## do the same from the last release before 1.0.0
 upgrade upgrade-older:
 	@$(SCRIPTS)/program.sh bin/vungxa-upgraded $(BUILT_VERSION)

@@ -38,6 +38,7 @@ func TestUpgrade(t *testing.T) {
 	const everything = "centre+province+box+laptop+second"
 	if !*upgradeBeforeV1 {
 		t.Run("organisations", upgradeOrganisations)
+		t.Run("hamlets", upgradeHamlets)
 	}
 	t.Run("centre first and restore", func(t *testing.T) {
 		t.Parallel()
@@ -88,6 +89,12 @@ type receivedKey struct{ commune, collection, month string }
 
 // newUpgrade has the last release found all machines, and work for a round.
 func newUpgrade(t *testing.T) *upgrade {
+	u := foundUpgrade(t)
+	u.work()
+	return u
+}
+
+func foundUpgrade(t *testing.T) *upgrade {
 	u, dir := &upgrade{T: t}, t.TempDir()
 	u.received = map[receivedKey]int{}
 	machine := func(name, commune, password string) *upgradeMachine {
@@ -108,7 +115,6 @@ func newUpgrade(t *testing.T) *upgrade {
 	}
 	u.foundServers()
 	u.foundOffices()
-	u.work()
 	return u
 }
 
