@@ -77,7 +77,10 @@ func (in *Intake) Sender(commune, secret string) (Sender, error) {
 
 // Find returns nil if there is no such record. What it returns must not reach a phone.
 func (in *Intake) Find(collection string, id crdt.RecordID) (*engine.Held, error) {
-	c, _ := in.Pack().Collection(collection)
+	c, has := in.Pack().Collection(collection)
+	if !has {
+		return nil, nil
+	}
 	record, err := in.Unfiltered.GetHeld(c, id)
 	if node.CodeOf(err) == node.NotFound {
 		return nil, nil

@@ -18,7 +18,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/base/places/succession"
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -48,7 +47,7 @@ type province struct {
 	files    *attach.Store
 	on       bool
 	heard    time.Time // up to when the province has the office's saves
-	mergers  map[string]*succession.Map
+	pack     *schema.Pack
 	room     store.Room
 	log      bytes.Buffer
 	site     http.Handler
@@ -57,6 +56,7 @@ type province struct {
 func newProvince(t *testing.T) *province {
 	t.Parallel()
 	p := &province{World: testkit.NewWorld(t), t: t, on: true, room: store.Room{Free: 1 << 40, Total: 1 << 40}}
+	p.pack = new(*testkit.Pack(t).ForProvince())
 	p.hub, p.box = p.Province(commune, neighbour), p.Box(commune)
 	p.files = testkit.Must(attach.OpenStore(t.TempDir(), attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}))
 	p.box.Create("hamlets", object{"Ten": "Nà Pồng", "TruongThon": "Hoàng Văn Trưởng"})
@@ -68,9 +68,7 @@ func newProvince(t *testing.T) *province {
 
 // start begins with empty memory, as a restarted server does.
 func (p *province) start() {
-	own := new(*testkit.Pack(p.t).ForProvince())
-	own.Successors.HamletsOf = p.mergers
-	pack, log := func() *schema.Pack { return own }, slog.New(slog.NewTextHandler(&p.log, nil))
+	pack, log := func() *schema.Pack { return p.pack }, slog.New(slog.NewTextHandler(&p.log, nil))
 	finder := &lookup.Finder{Records: p.hub, Pack: pack, Now: p.Now, Scopes: []crdt.Scope{"c/" + commune}}
 	p.site = citizens.NewHandler([]citizens.Mount{
 		lookup.Mount(lookup.Site{Find: finder.Find, Now: p.Now, Log: log}),

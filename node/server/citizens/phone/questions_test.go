@@ -53,7 +53,8 @@ func (p *province) cattle(hamlets string, more object) engine.Change {
 		"HoiLuc": p.Now().UnixMilli(), "Han": p.Now().Add(time.Hour).UnixMilli(), "CanBo": "Nông Thị Hoa",
 		"BaoCao": "bao-cao-7", "LoiHoi": []string{"Trâu chết", "Cần rơm", "Ghi chú"},
 		"CauHoi": []string{
-			`{"key":"1","kind":"number","unit":"con","place":"C7"}`, `{"key":"2","kind":"yesno"}`, `{"key":"3","kind":"text"}`,
+			`{"key":"1","kind":"number","unit":"con","place":"C7"}`,
+			`{"key":"2","kind":"yesno"}`, `{"key":"3","kind":"text"}`,
 		},
 	}
 	maps.Copy(values, more)
@@ -273,7 +274,8 @@ func TestSlipCountsTheRequestsThatItHasNoRoomFor(t *testing.T) {
 				newest = p.put(ownHamlet, object{"NoiDung": text})
 			}
 			got, size := p.slipOf(goodSlip), p.serve(request(goodSlip, "GET", "slip", nil)).Body.Len()
-			if got.More == 0 || len(got.Questions)+got.More != 33 || got.Questions[0].ID != "question:"+newest || size > 40<<10 {
+			if got.More == 0 || len(got.Questions)+got.More != 33 || got.Questions[0].ID != "question:"+newest ||
+				size > 40<<10 {
 				t.Errorf("the slip has %d bytes, %d requests and %d more", size, len(got.Questions), got.More)
 			}
 		})
@@ -337,8 +339,7 @@ func TestMergedHamletsKeepTheirRequestsAndCountOnce(t *testing.T) {
 	p.put("Bản Xa", nil)
 	p.want("before the merger", p.ask(otherSlip, "PUT", "forms/"+idOf(1), counted(both, otherHamlet, "3")), accepted)
 	merger := []succession.Change{{Merged: []string{otherHamlet}, Into: ownHamlet}}
-	p.mergers = map[string]*succession.Map{commune: succession.On("2027-01-01", merger, strings.Clone)}
-	p.start()
+	p.pack.Successors.HamletsOf = map[string]*succession.Map{commune: succession.On("2027-01-01", merger, strings.Clone)}
 	p.wantRequests(goodSlip, both, theirs)
 	p.wantRequests(otherSlip, both, theirs)
 	p.want("its own part", p.send(2, counted(both, ownHamlet, "5")), accepted)
@@ -346,4 +347,18 @@ func TestMergedHamletsKeepTheirRequestsAndCountOnce(t *testing.T) {
 	p.want("for the merged hamlet", p.send(4, counted(theirs, ownHamlet, "6")), accepted)
 	p.wantBuffaloes(both, "5", "4")
 	p.wantBuffaloes(theirs, "6")
+}
+
+func TestProvinceWhosePackHasNoQuestionsStillTakesForms(t *testing.T) {
+	p := newProvince(t)
+	p.pack.Collections = slices.DeleteFunc(slices.Clone(p.pack.Collections), func(c *schema.Collection) bool {
+		return c.KeptBy == "hamletquestions"
+	})
+	p.hub.RestartWith(p.pack)
+	p.start()
+	if got := p.slipOf(goodSlip); len(got.Forms) != 2 {
+		t.Errorf("the slip is %+v", got)
+	}
+	p.want("a form", p.send(1, damage()), accepted)
+	p.want("an answer", p.send(2, counted(idOf(1), ownHamlet, "1")), invalid)
 }

@@ -12,7 +12,10 @@ import { Draft, hex, isCorrectable, Store } from './store.js'
 
 /** @import { Child } from './dom.js' */
 /** @import { Clocks, Form, Slip } from './store.js' */
-/** @typedef {{screen?: 'editor' | 'alarm' | 'list' | 'sent' | 'notice', id?: string, form?: string}} Place In the history. */
+/**
+ * @typedef {{screen?: 'editor' | 'alarm' | 'list' | 'sent' | 'notice', id?: string, form?: string}} Place
+ *   In the history.
+ */
 
 const store = new Store(indexedDB)
 const sender = new Sender(store, (path, request) => fetch(path, request), Date.now)

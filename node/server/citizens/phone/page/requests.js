@@ -6,7 +6,7 @@ import { isOpen } from './sender.js'
 import { isCorrectable } from './store.js'
 
 /** @import { Definition, Form, Slip } from './store.js' */
-/** @typedef {{definition: Definition, last: Form | undefined}} Asked A request, with his draft or else his last answer. */
+/** @typedef {{definition: Definition, last: Form | undefined}} Asked With his draft, or else his last answer. */
 
 /** @param {Slip} slip @param {Form[]} forms @returns {Asked[]} */
 export const requestsOf = ({ questions = [], hamlet_code: hamlet }, forms) =>
@@ -43,14 +43,19 @@ export function requestRow({ definition, last }, nowMs, go) {
     if (!last || !isCorrectable(last, [])) return go({ screen: 'editor', form })
     return go({ screen: last.left ? 'sent' : 'editor', id: last.id })
   }
+  const done = isNotice ? 'Đã đọc' : 'Đã trả lời'
   let hint = isNotice ? 'Chưa đọc' : deadlineOf(definition, nowMs) || 'Chưa trả lời'
   if (last && last.state === 'draft') hint = 'Đang ghi dở, chưa gửi'
-  else if (last)
-    hint = `${isNotice ? 'Đã đọc' : 'Đã trả lời'} · ${last.state === 'phone' && !last.refused ? 'Chưa gửi' : stateOf(last)}`
+  else if (last) hint = `${done} · ${last.state === 'phone' && !last.refused ? 'Chưa gửi' : stateOf(last)}`
   return row(isNotice ? 'notice' : 'question', title, hint, open, '›', last && last.heldAt ? '' : 'wait')
 }
 
-/** Returns who has asked and when, and in which words. @param {Slip} slip @param {Definition} request @param {number | undefined} nowMs */
+/**
+ * Returns who has asked and when, and in which words.
+ * @param {Slip} slip
+ * @param {Definition} request
+ * @param {number | undefined} nowMs
+ */
 export function askingOf(slip, { id, text, asked_ms: askedMs, due_ms: dueMs }, nowMs) {
   const about = [slip.office, askedMs && momentOf(askedMs, nowMs), dueMs && `hạn ${momentOf(dueMs, nowMs)}`]
   return [

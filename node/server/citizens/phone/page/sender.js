@@ -1,4 +1,5 @@
-// Sends the forms and answers, and learns their states. All progress is kept, so a link that lasts for one request is enough.
+// Sends the forms and answers, and learns their states. All progress is kept, so a link that lasts for one request is
+// enough.
 import { emptied, hourMs, isOver, yearMs } from './days.js'
 
 /** @import { Clocks, Form, Opening, Slip, Store } from './store.js' */
@@ -200,7 +201,7 @@ export class Sender {
     return true
   }
 
-  /** An opening that is refused is tried again while its request is open. @param {Slip} slip @param {Opening} opening */
+  /** A refused one is tried again while its request is open. @param {Slip} slip @param {Opening} opening */
   async sendOpening(slip, { form, hamlet, atMs }) {
     let isOwed = false
     try {

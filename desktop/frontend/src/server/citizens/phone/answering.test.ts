@@ -40,7 +40,7 @@ it('sends only the last of several corrections that were made without a signal',
   expect([[...province.forms.keys()], standing()]).toEqual([[first, last], ['1.1250']])
 })
 
-it('names all earlier answers, also one whose arrival is in doubt, that of another tab and a forgotten one', async () => {
+it('names all earlier answers, also a doubtful one, a forgotten one and one from another tab', async () => {
   const { answer, send, province, forms } = await askedPhone()
   const forgotten = await answer('1')
   await send()

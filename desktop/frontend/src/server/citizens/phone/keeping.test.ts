@@ -14,7 +14,8 @@ afterEach(() => document.body.replaceChildren())
 
 function showEditor(draft: Draft, days = daysBy(undefined, undefined)) {
   const saved = vi.fn()
-  document.body.append(...editor(draft, { kept: () => undefined, saved }, () => 0, days))
+  const parts = editor(draft, { kept: () => undefined, saved }, () => 0, days)
+  document.body.append(...parts.filter((part) => part instanceof Node))
   return saved
 }
 

@@ -30,7 +30,8 @@ async function openPage({ store, database }: Awaited<ReturnType<typeof openPhone
     document.querySelectorAll('main, link[rel=manifest]').forEach((element) => element.remove())
   })
   document.body.append(document.createElement('main'))
-  await import(/* @vite-ignore */ `/@fs${resolve('../../node/server/citizens/phone/page/app.js')}?visit=${visits++}`)
+  visits += 1
+  await import(/* @vite-ignore */ `/@fs${resolve('../../node/server/citizens/phone/page/app.js')}?visit=${visits}`)
 }
 
 it('names the returned forms, opens one, and saves its correction with no history entry for each key', async () => {
