@@ -94,6 +94,9 @@ const (
 	Allowance          Code = "allowance"
 	ManyDeleted        Code = "many-deleted"
 	OwnDaysOff         Code = "own-days-off"
+	UnusualWork        Code = "unusual-work"
+	UnusualDeletions   Code = "unusual-deletions"
+	UnusualAccess      Code = "unusual-access"
 )
 
 // Unknown stands for the troubles that only a later program declares.

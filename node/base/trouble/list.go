@@ -16,6 +16,8 @@ var (
 		"Set up daily backups under Settings › Backup.")
 	askAboutOutage = text("Hãy gọi hỏi một trong các xã đó, và ghi lại nếu là sự cố đã biết.",
 		"Call one of those offices, and enter the outage if it is a known one.")
+	mayHaveReason = text("Có thể có lý do chính đáng. Nếu chưa rõ, hãy hỏi xã.",
+		"There may be a good reason. Ask the office if you don't know it.")
 	remindOfDirective = text("Hãy nhắc, hoặc rút chỉ đạo nếu không cần nữa.",
 		"Send a reminder, or withdraw the directive if it is no longer needed.")
 	checkServer = text("Kiểm tra tường lửa, tên miền và đường truyền của máy chủ, bằng nút “Kiểm tra máy” ở "+
@@ -395,6 +397,12 @@ var All = append([]Trouble{
 			"the office has {n} days off of its own in {name}"),
 		Advice: text("Ngày nghỉ làm lùi hạn giải quyết. Có thể xã nghỉ vì thiên tai hoặc lễ hội.",
 			"Days off move deadlines back. The office may have closed for a storm or a festival.")},
+	{Code: UnusualAccess, Gravity: Advisory, Mender: Province, Topic: OfAccess, Step: Seen,
+		Text: text("nhật ký truy cập có con số khác thường", "a count in the access log is unusual"), Advice: mayHaveReason},
+	{Code: UnusualWork, Gravity: Advisory, Mender: Province, Topic: OfCounts, Step: Seen,
+		Text: text("một sổ có con số khác thường", "a count in a register is unusual"), Advice: mayHaveReason},
+	{Code: UnusualDeletions, Gravity: Advisory, Mender: Province, Topic: OfDeletions, Step: Seen,
+		Text: text("số việc được xóa khác thường", "the number of deletions is unusual"), Advice: mayHaveReason},
 	{Code: BacklogsUnreported, Gravity: Advisory, Mender: Province, Topic: OfProgram,
 		Text: text("xã chưa báo được việc tồn đọng", "the office doesn't report its backlogs"),
 		Advice: text("Máy chính chạy phiên bản cũ, nên tỉnh chỉ thấy một phần việc đang chờ ở xã. Hãy cập nhật máy đó.",

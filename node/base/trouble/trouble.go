@@ -42,6 +42,8 @@ const (
 	OfDirective  Topic = "directive"
 	OfQueue      Topic = "queue"
 	OfDeletions  Topic = "deleted"
+	OfCounts     Topic = "counts"
+	OfAccess     Topic = "access"
 	OfCalendar   Topic = "calendar"
 )
 

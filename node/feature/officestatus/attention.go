@@ -21,12 +21,13 @@ type AttentionItem struct {
 	Kind    string    `json:"kind" doc:"A trouble's code. Later versions add more."`
 	Gravity string    `json:"gravity" enum:"failed,warning,advisory"`
 	Rank    int       `json:"rank" doc:"The lower, the more urgent."`
-	Topic   string    `json:"topic" enum:"machine,office,urgent,report,directive,queue,deleted,calendar"`
+	Topic   string    `json:"topic" enum:"machine,office,urgent,report,directive,queue,deleted,calendar,counts,access"`
 	Step    string    `json:"step" enum:"call,remind,seen" doc:"seen: it is a fact that may have a good reason."`
 	Text    node.Text `json:"text"`
 	Advice  node.Text `json:"advice"`
 
-	Value      int    `json:"value,omitempty" doc:"The number in its text."`
+	Value      int    `json:"value,omitempty" doc:"The number in its text, or how far an unusual count is from the usual."`
+	Records    string `json:"records,omitempty" doc:"The address of the page that lists what was counted."`
 	Machine    string `json:"machine,omitempty" doc:"The name of the machine that it is about."`
 	Subject    string `json:"subject,omitempty" doc:"The ID of the report, or of the commune's copy of the directive."`
 	DueMS      int64  `json:"due_ms,omitempty" doc:"The deadline that was missed; of several, the first."`

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/feature/route"
+	"github.com/vungxa/vungxa/node/machine/audit/accesslog"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
 	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -36,6 +37,8 @@ type Attention struct {
 	Dangers func() ([]hamletforms.HamletDanger, error)
 	// Queues returns the sources of the queues that this server counts itself. It may be nil.
 	Queues func() []queues.Source
+
+	usual usual
 
 	mu        sync.Mutex // guards the rest, and is held while the sources are read
 	reports   *reports.Desk
@@ -79,7 +82,7 @@ func (a *Attention) Add(ctx context.Context, facts Facts, offices []officestatus
 	// The centre has no records of the communes, and provinces pass its directives on without acknowledging them.
 	if a.Level == level.Province {
 		sources = append(sources, a.addDirectives, a.addEmergencies, a.addDangers, a.addUrgent, a.addUnusual, a.addAdvice)
-		sources = append(sources, a.addBacklogs)
+		sources = append(sources, a.addBacklogs, a.addDepartures)
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -90,7 +93,7 @@ func (a *Attention) Add(ctx context.Context, facts Facts, offices []officestatus
 		err = errors.Join(err, add(ctx, l))
 	}
 	for _, o := range l.offices {
-		o.AttentionIncomplete = err != nil
+		o.AttentionIncomplete = err != nil || a.usual.behind
 		officestatus.SortAttention(o.Attention)
 	}
 	return err
@@ -132,11 +135,14 @@ func (a *Attention) addDangers(_ context.Context, l lists) error {
 }
 
 // reader is what an officer may see of the communes' records. Her right to manage shows her only their machines.
-type reader struct{ records, deleted bool }
+type reader struct{ records, deleted, access bool }
 
 func (a *Attention) readerOf(ctx context.Context, caller route.Caller) reader {
 	reads := slices.Contains(a.Pack().Rights(caller.Officer.Roles), schema.Read)
-	return reader{records: reads, deleted: reads && caller.Need(ctx, schema.SeeDeleted) == nil}
+	return reader{
+		records: reads, deleted: reads && caller.Need(ctx, schema.SeeDeleted) == nil,
+		access: accesslog.MayRead(a.Pack(), caller.Officer.Roles),
+	}
 }
 
 func (r reader) sees(item officestatus.AttentionItem) bool {
@@ -145,6 +151,8 @@ func (r reader) sees(item officestatus.AttentionItem) bool {
 		return true
 	case trouble.OfDeletions:
 		return r.deleted
+	case trouble.OfAccess:
+		return r.access
 	}
 	return r.records
 }

@@ -40,7 +40,7 @@ const day = 24 * time.Hour
 
 var crashes = uint64(trouble.SetOf(trouble.Crashes))
 
-var seesAll = reader{records: true, deleted: true}
+var seesAll = reader{records: true, deleted: true, access: true}
 
 type values = map[string]any
 
@@ -71,6 +71,7 @@ func (p *attended) start() {
 	env := part.Env{Unfiltered: p.server.Engine, Now: p.world.Now, Pack: pack}
 	p.Attention = &Attention{Env: env, Level: level.Province, Store: p.server.Engine}
 	p.monitor = New(Config{Store: p.Store, Facts: p.facts, Now: p.Now, Attend: p.Add})
+	testkit.Check(p.t, p.countingLoop().Run(p.t.Context()))
 }
 
 func (p *attended) facts() (Facts, error) {

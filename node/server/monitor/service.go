@@ -90,8 +90,10 @@ func NewService(cfg ServiceConfig) *Service {
 func (s *Service) Part() part.Part {
 	self, _ := s.cfg.Directory.ByDevice(s.cfg.Device)
 	return part.Part{
-		Name:  "watch",
-		Loops: []loop.Loop{s.Loop(), s.MajorityLoop(self.Name, s.cfg.MajorityLost), s.ClockLoop(self.Name)},
+		Name: "watch",
+		Loops: []loop.Loop{
+			s.Loop(), s.MajorityLoop(self.Name, s.cfg.MajorityLost), s.ClockLoop(self.Name), s.attention.countingLoop(),
+		},
 		Items: []part.Item{
 			{Kind: KindWatch, Apply: func(_ hub.Item, store func() error) error {
 				defer s.notesChanged.Store(true)

@@ -56,6 +56,7 @@ func seenName(commune, id string) string { return seenNamesPrefix + commune + "/
 func (a *Attention) addUnusual(ctx context.Context, l lists) error {
 	sinceMS := l.Now.Add(-unusualStays).UnixMilli()
 	deleted, errDeleted := a.manyDeleted(ctx, sinceMS)
+	a.usual.deleted = deleted
 	days, errDays := a.ownDays.Get(memo.Revision(a.Unfiltered, daysCollection, rules.Collection), a.manyDaysOff)
 	for _, fact := range slices.Concat(deleted, days) {
 		o := l.offices[fact.commune]

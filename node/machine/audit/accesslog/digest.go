@@ -13,6 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node/feature/access"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
+	"github.com/vungxa/vungxa/node/records/schema"
+	"github.com/vungxa/vungxa/node/records/views/subset"
 	"github.com/vungxa/vungxa/node/storage/store"
 )
 
@@ -169,6 +171,24 @@ func decodeDigest(values map[string]any) (events []access.Event) {
 		}
 	}
 	return events
+}
+
+// Between is the subset of the digests whose last event lies between two times.
+func Between(fromMS, toMS int64) subset.Subset {
+	return subset.Dated{Field: fieldTo, FromMS: fromMS, ToMS: toMS}
+}
+
+// Incidents returns a digest's failures and exports, with only their kinds, times and numbers. It leaves out whatever
+// may concern a restricted record.
+func Incidents(pack *schema.Pack, values map[string]any) (all []AccessLine) {
+	for _, e := range decodeDigest(values) {
+		c, known := pack.Collection(e.Collection)
+		mayBeRestricted := e.Record != "" && (!known || c.Secret != nil) || known && c.Secret != nil && c.Secret.Always
+		if !e.IsRead() && e.Kind != access.SignIn && e.Reason != access.ReasonRestricted && !mayBeRestricted {
+			all = append(all, describe(pack, access.Event{Kind: e.Kind, AtMS: e.AtMS, Repeats: e.Repeats}))
+		}
+	}
+	return all
 }
 
 // eachDigest calls visit with the digests that have events between two times, the newest first, until it returns false.

@@ -34,9 +34,13 @@ func (l *Log) Routes() []route.Route {
 	)
 }
 
+// MayRead reports whether some roles allow reading the access log.
+func MayRead(pack *schema.Pack, roles []string) bool {
+	return notices.Leads(pack, roles) || slices.Contains(pack.Rights(roles), schema.Manage)
+}
+
 func (l *Log) admit(caller route.Caller) error {
-	pack, roles := l.cfg.Pack(), caller.Officer.Roles
-	if notices.Leads(pack, roles) || slices.Contains(pack.Rights(roles), schema.Manage) {
+	if MayRead(l.cfg.Pack(), caller.Officer.Roles) {
 		return nil
 	}
 	return node.Errorf(node.Forbidden, "Chỉ lãnh đạo và người quản trị được xem nhật ký truy cập.",

@@ -45,6 +45,13 @@ it('counts lateness only until the last sync, and dates a fact', async () => {
   screen.getByRole('heading', { name: 'Cần chú ý 4' })
 })
 
+it('links an unusual count to its records', async () => {
+  const records = '/figures/dossiers.refused?commune=01290&period=2026-12-28..2027-01-03'
+  const refused = attentionItem('unusual-work', 'Hồ sơ, không tiếp nhận', { topic: 'counts', step: 'seen', records })
+  await draw(<Attention office={{ ...lyBon, attention: [refused] }} now={now} />, { api: fakeApi({}) })
+  expect((await screen.findByText('Xem chi tiết')).getAttribute('href')).toBe(records)
+})
+
 it('reminds this commune alone, and marks the count that was shown', async () => {
   const [remindReport, remindDirective, markSeen] = [vi.fn(), vi.fn(), vi.fn()].map((call) =>
     call.mockResolvedValue({}),

@@ -4,11 +4,13 @@ import type { Office } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
 import { dayMs } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
+import { firstState } from '../../base/schema/search'
 import { Chip } from '../../base/ui/Chip'
 import { Icon, type IconName } from '../../base/ui/icons'
 import { Card } from '../../base/ui/Page'
-import { Link } from '../../base/ui/router'
+import { Link, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
+import { useListMemory } from '../../feature/list/memory'
 import { reportsPaths } from '../../office/reports/paths'
 import css from './attention.module.css'
 import type { AttentionItem } from './calls'
@@ -26,6 +28,8 @@ const icons: Record<AttentionItem['topic'], IconName> = {
   queue: 'inbox',
   deleted: 'folder',
   calendar: 'calendar',
+  counts: 'table',
+  access: 'office',
 }
 
 type Props = { office: Office; now: number }
@@ -98,8 +102,24 @@ function What({ item, office, now }: Props & { item: AttentionItem }) {
       <p>
         {need === undefined ? label(item.advice) : needDetail(need, office, t)}{' '}
         {topic === 'report' && <Link to={reportsPaths.report(subject)}>{t('attention.openReport')}</Link>}
+        {item.records !== undefined && (
+          <Records to={item.records} commune={office.code} deleted={topic === 'deleted'} />
+        )}
       </p>
     </details>
+  )
+}
+
+/** Opens what was counted. A register's list takes its filters from memory, and not from its address. */
+function Records({ to, commune, deleted }: { to: string; commune: string; deleted: boolean }) {
+  const { t } = useWords(watchTexts)
+  const { remember } = useListMemory()
+  const list = paths.list('')
+  const filter = () => to.startsWith(list) && remember(to.slice(list.length), { ...firstState(), commune, deleted })
+  return (
+    <Link to={to} onClick={filter}>
+      {t('attention.openRecords')}
+    </Link>
   )
 }
 

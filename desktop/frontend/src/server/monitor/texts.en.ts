@@ -27,6 +27,7 @@ export default {
     reminded: 'Reminded',
     remindedAt: 'reminded {{at}}',
     seen: 'Seen',
+    openRecords: 'Open the records',
     openReport: 'Open the report',
   },
   nextSteps: {

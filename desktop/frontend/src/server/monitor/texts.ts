@@ -23,6 +23,7 @@ export const watchTexts = defineTexts({
     reminded: 'Đã nhắc',
     remindedAt: 'đã nhắc {{at}}',
     seen: 'Đã xem',
+    openRecords: 'Xem chi tiết',
     openReport: 'Mở báo cáo',
   },
   nextSteps: {

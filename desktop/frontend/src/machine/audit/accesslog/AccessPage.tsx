@@ -5,7 +5,7 @@ import { useState } from 'react'
 import { useApi, useAtProvince, useRights } from '../../../base/api/queries'
 import { Link, paths } from '../../../base/ui/router'
 import { dotted } from '../../../base/format/text'
-import { readDay } from '../../../base/format/time'
+import { readDay, showDate } from '../../../base/format/time'
 import { useWords } from '../../../base/i18n'
 import { Tabs } from '../../../base/ui/Tabs'
 import { useNow } from '../../../base/api/useNow'
@@ -24,12 +24,20 @@ import { accessLogTexts } from './texts'
 
 const subjects = ['sign-ins', 'records', 'restricted', 'exports', 'refusals'] as const
 
+/** A commune's list of what needs attention links to some days of its digests. */
+function linkedQuery(): AccessQuery {
+  const given = new URLSearchParams(location.search)
+  if (!given.has('commune')) return {}
+  const names = ['commune', 'from', 'to', 'only'] as const
+  return names.reduce<AccessQuery>((query, name) => withValue(query, name, given.get(name) ?? ''), { elsewhere: true })
+}
+
 export function AccessPage() {
   const { t } = useWords(accessLogTexts, auditLogTexts)
   const api = useApi(accessLogCalls)
   const { may } = useRights()
   const atProvince = useAtProvince()
-  const [query, setQuery] = useState<AccessQuery>({})
+  const [query, setQuery] = useState(linkedQuery)
   const log = useQuery({
     queryKey: ['access', query],
     queryFn: () => api.accessLog(query),
@@ -128,7 +136,7 @@ function Filters({ query, setQuery, lines, byCommune }: FiltersProps) {
   const { t } = useWords(accessLogTexts)
   const now = useNow()
   const communes = useJoined(byCommune).data ?? []
-  const [typed, setTyped] = useState({ from: '', to: '' })
+  const [typed, setTyped] = useState({ from: showDate(query.from ?? ''), to: showDate(query.to ?? '') })
   const officers = new Map(lines.flatMap(({ officer, name }) => (officer ? [[officer, name ?? officer] as const] : [])))
   if (query.officer !== undefined && !officers.has(query.officer)) officers.set(query.officer, query.officer)
   const select = (name: 'only' | 'officer' | 'commune', options: (readonly [string, string])[]) => (

@@ -30,6 +30,16 @@ it('shows who was refused in office time, filters on the node, and reports tampe
   expect((await screen.findByRole('alert')).textContent).toMatch(/đã bị sửa.*Dòng 4/)
 })
 
+it('opens with the commune and the days of a link', async () => {
+  history.replaceState(null, '', '/access?commune=01290&from=2026-12-28&to=2027-01-03&only=refusals')
+  const accessLog = vi.fn(() => Promise.resolve({ lines: [refusal], more: false }))
+  await draw(<AccessPage />, { api: fakeApi({ accessLog }) })
+  await screen.findByDisplayValue('28/12/2026')
+  const days = { from: '2026-12-28', to: '2027-01-03' }
+  expect(accessLog).toHaveBeenCalledWith({ elsewhere: true, commune: '01290', only: 'refusals', ...days })
+  history.replaceState(null, '', '/')
+})
+
 it('keeps the recovery key on the page when a second drive is chosen', async () => {
   const drives = [{ path: '/media/USB', label: 'USB' }]
   const keys = ['AGE-SECRET-KEY-1', '']
