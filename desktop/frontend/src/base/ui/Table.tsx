@@ -35,6 +35,8 @@ type Props<Row> = DataAttributes & {
   href?: (row: Row) => string | undefined
   /** Called when a row is opened. Without `href`, the row's name is a button that only calls this. */
   onOpen?: (row: Row) => void
+  /** The rows that `onOpen` is for. By default, all. */
+  canOpen?: (row: Row) => boolean
   rowProps?: (row: Row, index: number) => RowProps
   /** The order to start with or, together with `onSort`, the current order. */
   sort?: Sort | undefined
@@ -184,7 +186,8 @@ type BodyRowProps<Row> = {
 function BodyRow<Row>({ table, shown, primary, row, index }: BodyRowProps<Row>) {
   const { tone, ...data } = table.rowProps?.(row, index) ?? {}
   const to = table.href?.(row)
-  const opens = to !== undefined || (table.href === undefined && table.onOpen !== undefined)
+  const opens =
+    to !== undefined || (table.href === undefined && table.onOpen !== undefined && table.canOpen?.(row) !== false)
   const opener = { className: css.open, 'data-row': table.rowKey(row, index), onClick: () => table.onOpen?.(row) }
   const linked = (name: ReactNode) =>
     to === undefined ? (

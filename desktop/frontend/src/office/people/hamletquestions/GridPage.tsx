@@ -157,7 +157,8 @@ export function GridPage({ grid }: { grid: Grid }) {
         columns={[...columns, { id: 'step', header: '', kind: 'actions', cell: step }]}
         rows={lines}
         rowKey={(line) => line?.hamlet ?? ''}
-        {...(answers && { onOpen: (line: Line) => open(line ?? undefined) })}
+        canOpen={(line) => answers && line !== null}
+        onOpen={(line) => open(line ?? undefined)}
       />
       {row && <AnswerDialog key={row.hamlet} grid={grid} row={row} close={() => open(undefined)} />}
       {dialog === 'again' && <AskDialog first={{ ...request, due_ms: 0 }} origin={request.id} close={close} />}

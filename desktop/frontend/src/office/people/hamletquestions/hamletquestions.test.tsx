@@ -72,6 +72,18 @@ it('never shows silence as 0, and says what a total and its news cover', async (
     ['2 trên 5 thôn', '≥ 0 (1 trên 5 thôn)', '–', expect.stringContaining('Tin từ tỉnh')],
   ])
   expect(screen.getByRole('link', { name: /0000 771 527/ }).getAttribute('href')).toBe('tel:0000771527')
+  expect(screen.queryByRole('button', { name: '2 trên 5 thôn' })).toBeNull()
+})
+
+it('exports exact numbers as numbers and silence as nothing, under a title without her words', async () => {
+  const api = newApi()
+  await draw(<GridPage grid={grid} />, { api })
+  await press('In, Excel')
+  fireEvent.click(await screen.findByRole('menuitem', { name: /Excel/ }))
+  await waitFor(() => expect(api.exportTable).toHaveBeenCalled())
+  const [table] = vi.mocked(api.exportTable).mock.calls[0] ?? []
+  expect(table?.title).toBe('Hỏi các thôn 23/11/2026')
+  expect(table?.rows.map((cells) => cells[1])).toEqual([null, null, null, 'Khác nhau', 0, '≥ 0 (1 trên 5 thôn)'])
 })
 
 it('copies only the words of a request for Zalo', async () => {

@@ -24,5 +24,5 @@ export function useWaitingRequests(writes: boolean) {
   const queryFn = useApi(waitingRequestsCalls).waitingHamletRequests
   const enabled = useAsksHamlets() && writes
   const queryKey = [...hamletQuestionsKey, 'waiting']
-  return useQuery({ queryKey, queryFn, enabled, ...readsAnswers, refetchInterval: 30 * minuteMs }).data?.items ?? []
+  return useQuery({ queryKey, queryFn, enabled, ...readsAnswers, refetchInterval: 30 * minuteMs })
 }

@@ -56,6 +56,7 @@ export function useQueue(enabled: boolean, limit = firstRows) {
   const books = useBooksDue(writes)
   const awaited = useAwaitedDirectives()
   const forms = useHamletCounts()?.waiting ?? 0
+  const requests = useWaitingRequests(writes)
   const review = (sheets: Omit<Errand, 'name'>) => ({ ...sheets, name: t('queue.scores'), action: t('queue.review') })
   const { year, open = 0 } = books.data ?? {}
   const errands: Record<ErrandKind, Errand[]> = {
@@ -79,7 +80,7 @@ export function useQueue(enabled: boolean, limit = firstRows) {
     sheets: useWaitingSheets().map(review),
     changedSheets: useChangedSheets().map(review),
     hamletForms: [],
-    hamletQuestions: useWaitingRequests(writes).map((line) => ({
+    hamletQuestions: (requests.data?.items ?? []).map((line) => ({
       to: hamletQuestionsPaths.request(line.id),
       name: t('hamletQuestions.title'),
       text: line.title,
@@ -102,7 +103,7 @@ export function useQueue(enabled: boolean, limit = firstRows) {
     approvals,
     errands: { ...errands, headsSheets: useWaitingSheets('with_heads').map(review) },
     count: (approvals.data?.total ?? 0) + Object.values(errands).flat().length + messages.count,
-    error: approvals.error ?? messages.error ?? reports.error ?? books.error ?? awaited.error,
+    error: approvals.error ?? messages.error ?? reports.error ?? books.error ?? awaited.error ?? requests.error,
   }
 }
 
