@@ -91,11 +91,12 @@ func hamletRequest() *subject {
 		actions: []action{
 			does("answer", func(u *user) { typeIn(u, 5+u.side) }), does("answer-alike", settle(5)),
 			does("close", func(u *user) { u.post(address(u), object{"action": "close"}) }),
+			does("withdraw", func(u *user) { u.post(address(u), object{"action": "withdraw"}) }),
 			does("ask-again", func(u *user) { ask(u) }),
 		},
 		show: func(u *user, v view) {
 			u.showRows(v, "grid", []answer{u.get(address(u))},
-				"request.closed", "answered", "totals.0.sum", "totals.0.hamlets", "rows.0.answers.0.late")
+				"request.closed", "request.withdrawn", "answered", "totals.0.sum", "totals.0.hamlets", "rows.0.answers.0.late")
 		},
 		asks: func(u *user) []question {
 			if row(u).at("cells.0.differs").value == true {

@@ -126,8 +126,6 @@ func (s *Service) TypeIn(ctx context.Context, officer, id string, in HamletAnswe
 		isBlank = isBlank && oneLine(value) == ""
 	}
 	switch {
-	case grid.Request.Withdrawn:
-		return node.Errorf(node.Conflict, "Lần hỏi này đã được thu hồi.", "this request was withdrawn")
 	case i < 0:
 		return invalid("Thôn này không được hỏi.", "this hamlet wasn't asked")
 	case isBlank:

@@ -454,9 +454,8 @@ func TestBadAnswersAreRefused(t *testing.T) {
 	if err := w.box.TakeBack(t.Context(), "Hoa", id, fromPhone); node.CodeOf(err) != node.Invalid {
 		t.Errorf("taking back a phone's answer: got %v", err)
 	}
-	testkit.Check(t, w.box.Close(t.Context(), "Hoa", id, true))
-	err := w.box.TypeIn(t.Context(), "Hoa", id, HamletAnswerEntry{Hamlet: "Hạ", Values: buffaloes("1")})
-	if node.CodeOf(err) != node.Conflict {
-		t.Errorf("after the withdrawal: got %v", err)
+	err := w.box.TypeIn(t.Context(), "Hoa", id, HamletAnswerEntry{Hamlet: "Lạ", Values: buffaloes("1")})
+	if node.CodeOf(err) != node.Invalid {
+		t.Errorf("for a hamlet that wasn't asked: got %v", err)
 	}
 }
