@@ -23,6 +23,8 @@ type draft struct {
 	Saw map[form.Ref]typedBeside `json:",omitempty"`
 	// Taken has the cells for which she chose the household list's number, each with its typedDigest.
 	Taken form.Values `json:",omitempty"`
+	// Heard has what the hamlets' answers gave for each cell when she last took or declined them.
+	Heard form.Values `json:",omitempty"`
 }
 
 type typedBeside struct {
@@ -65,6 +67,7 @@ func (d *Desk) loadDraft(w *filling) error {
 	maps.Copy(w.typedOver, k.Over)
 	maps.Copy(w.taken, k.Taken)
 	maps.Copy(w.saw, k.Saw)
+	w.heard = k.Heard
 	last, sent := w.own().latest().number, w.sent.values
 	inProgress := key != "" && k.SentAs == 0
 	w.editing = inProgress || last == 0
@@ -141,7 +144,7 @@ func (w *filling) moveRows(t *form.Table) {
 }
 
 func (d *Desk) keep(w *filling, sentAs int64) error {
-	k := draft{Typed: w.typed, Over: w.typedOver, SentAs: sentAs}
+	k := draft{Typed: w.typed, Over: w.typedOver, SentAs: sentAs, Heard: w.heard}
 	if sentAs == 0 {
 		k.Saw, k.Taken = w.saw, w.taken
 	}

@@ -46,6 +46,12 @@ type filling struct {
 	shares        map[form.Ref]sources.Share // the cells that follow from other cells
 	draftKey      string
 
+	// Only a report for which the hamlets were asked has these.
+	replies []Replies
+	offered form.Values // what their answers give
+	newRows form.Values // the names of the hamlets that a table lacked
+	heard   form.Values // see draft
+
 	// Only a disaster has these.
 	list    listCount
 	saw     map[form.Ref]typedBeside // see draft
@@ -94,6 +100,9 @@ func (d *Desk) fill(ctx context.Context, r *report) (w *filling, err error) {
 	}
 	for ref, f := range w.found {
 		known[ref] = cmp.Or(known[ref], f.Value)
+	}
+	if err := d.addReplies(w, known); err != nil {
+		return nil, err
 	}
 	var last form.Values
 	if r.disaster {
@@ -153,6 +162,9 @@ func (w *filling) cell(in *form.Input, sent, last string) *ReportInput {
 		c.Value, c.Origin = last, fromLast
 	case w.isEvent() && in.Cell() == kindCell:
 		c.Value, c.Origin = w.kindName(), fromOfficer
+	}
+	if awaited := w.awaited(in.Ref); awaited != "" && (c.Value == in.Preset || c.Value == "" || c.Origin == fromLast) {
+		c.Value, c.Origin = awaited, fromOfficer // An empty cell would count as 0.
 	}
 	value, fault := in.Clean(in.AsTyped(c.Value))
 	if fault == nil && w.isEvent() {

@@ -77,6 +77,11 @@ func (d *Desk) TakeConfirmedWorkbook(ctx context.Context, id string, content []b
 				v[r] = "" // a row was removed
 			}
 		}
+		for _, in := range w.inputs { // A workbook has the ≥ only in the number's format.
+			if n, is := in.LowerBound(w.values[in.Ref]); is && v[in.Ref] == in.AsTyped(form.FormatNumber(n)) {
+				delete(v, in.Ref)
+			}
+		}
 		for r, value := range v {
 			if value == w.values[r] {
 				delete(v, r)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/xuri/excelize/v2"
@@ -44,10 +45,16 @@ func wantCode(t testing.TB, err error, want node.Code) {
 	}
 }
 
-// inWorkbook returns a cell of a page's workbook as a spreadsheet shows it.
+// inWorkbook returns a cell of a page's workbook with the ≥ that its format puts before it.
 func inWorkbook(page *reports.ReportPage, cell string) string {
 	file := must(excelize.OpenReader(bytes.NewReader(must(page.Workbook()))))
-	return must(file.GetCellValue(file.GetSheetName(0), cell))
+	sheet := file.GetSheetName(0)
+	value := must(file.GetCellValue(sheet, cell, excelize.Options{RawCellValue: true}))
+	format := must(file.GetStyle(must(file.GetCellStyle(sheet, cell)))).CustomNumFmt
+	if format != nil && strings.HasPrefix(*format, `"≥ "`) {
+		return "≥ " + value
+	}
+	return value
 }
 
 func TestAnOwnFormIsCountedAndFilledWithoutAProvince(t *testing.T) {

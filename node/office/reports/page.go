@@ -61,6 +61,8 @@ type ReportPage struct {
 	Ranges   []ReportRange  `json:"ranges,omitempty" doc:"Numbers that aren't settled; in a draft, once it is sent."`
 	Disaster *DisasterState `json:"disaster,omitempty"`
 
+	Hamlets *ReportOffer `json:"hamlets,omitempty" doc:"At the office, if the hamlets were asked for it."`
+
 	book *form.Book
 }
 
@@ -264,7 +266,9 @@ func (d *Desk) open(ctx context.Context, id, commune string, sending int) (*Repo
 	if err != nil {
 		return nil, err
 	}
-	page.Disaster = state
+	if page.Disaster = state; sending == 0 {
+		page.Hamlets = w.offer()
+	}
 	for i, open := range page.Ranges {
 		page.Ranges[i].List = w.list.totals[open.Ref].IsRange()
 		page.Ranges[i].MayBeDead = open.Ref == missingCell && w.list.basis != "" &&

@@ -65,6 +65,8 @@ type Desk struct {
 	// Roll, unless nil, is what households and residents are counted in, for a caller of whom SeesPeople holds.
 	Roll       func() (*households.Roll, error)
 	SeesPeople func(context.Context) bool
+	// Replies, unless nil, returns what the hamlets were asked for a report and have answered, the oldest first.
+	Replies func(report string) ([]Replies, error)
 	// Sees, unless nil, reports whether the caller may see a record. It needs Unguarded.
 	Sees func(ctx context.Context, collection string, values map[string]any) bool
 

@@ -63,7 +63,7 @@ func (s *rules) blanks(v Values) map[Ref]gap {
 		for extra := range copies + 1 {
 			at := func(in *Input) Ref { return Ref{in.Sheet, in.Row, in.Col, extra} }
 			answered := slices.ContainsFunc(group, func(in *Input) bool {
-				n, _ := ParseNumber(v[at(in)])
+				n, _ := in.knownPart(v[at(in)])
 				return n != 0
 			})
 			for _, in := range group {

@@ -278,7 +278,7 @@ func (b *Book) name(office string, day time.Time) {
 
 // typed converts an input's value to the type that its cell stores.
 func (in *Input) typed(value string) any {
-	if n, ok := ParseNumber(value); ok && (in.Kind == Number || in.Kind == Rate) && !in.keepsZeros(value) {
+	if n, ok := in.knownPart(value); ok && (in.Kind == Number || in.Kind == Rate) && !in.keepsZeros(value) {
 		if in.percent {
 			return n / 100
 		}
@@ -303,6 +303,9 @@ func (b *Book) fill() {
 			if _, marked := b.gaps[in.Ref]; !marked {
 				b.gaps[in.Ref] = gapIf(in.pending(words) || in.keepsZeros(words))
 			}
+		}
+		if _, is := in.LowerBound(b.values[in.Ref]); is {
+			b.gaps[in.Ref] = max(b.gaps[in.Ref], atLeast)
 		}
 		if !b.totalRow[in.Ref] || b.formulas[in.Ref] == "" {
 			b.set(in.Ref, value)

@@ -38,7 +38,8 @@ func (f *Form) Carry(earlier *Book, v Values) Values {
 	had, left := map[meaning][]string{}, map[string]string{}
 	for _, in := range append(old.expand(old.sums, earlier.values), old.Inputs(earlier.values)...) {
 		m, value := old.meaningOf(in, earlier.values), earlier.values[in.Ref]
-		if n, is := earlier.shown[in.Ref].(float64); is {
+		_, isPartial := in.LowerBound(value)
+		if n, is := earlier.shown[in.Ref].(float64); is && !isPartial {
 			value = old.cell(in.Ref).value(n)
 		}
 		if value == in.Preset {

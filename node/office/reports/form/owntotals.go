@@ -28,7 +28,7 @@ func (f *Form) withoutOwnTotals(t *Table, v Values) (rows [][]*Input, names []Re
 			continue
 		}
 		for _, in := range row {
-			_, parses := ParseNumber(v[in.Ref])
+			_, parses := in.knownPart(v[in.Ref])
 			itemized[in.Col] = itemized[in.Col] || isNumber(in) && parses
 		}
 	}

@@ -142,7 +142,7 @@ func (a *adder) hasOwnRows() bool {
 		answers := 0
 		for i := 0; i < len(a.parts) && in.Commune != ""; i++ {
 			for _, p := range a.parts[i].forms() {
-				if n, _ := ParseNumber(p.Values[in.Ref]); n != 0 {
+				if n, _ := in.knownPart(p.Values[in.Ref]); n != 0 {
 					answers++
 				}
 			}

@@ -74,7 +74,7 @@ const longAmount, longCount = 1e9, 1e7
 // of which a number cell drops up to two leading zeros. The limit for counts, which are small, also catches telephone
 // numbers and former identity numbers. It holds for amounts in large units too.
 func (in *Input) isLong(value string) bool {
-	n, _ := ParseNumber(value)
+	n, _ := in.knownPart(value)
 	if value == in.Preset || math.Abs(n) < longCount {
 		return false
 	}
@@ -161,7 +161,8 @@ func addNumbers(in *Input, communes []Part, known gap) string {
 	sum := result{gap: known}
 	for _, p := range communes {
 		if value := p.Values[in.Ref]; value != "" && value != in.Preset {
-			n, isNumber := ParseNumber(value)
+			n, _ := in.knownPart(value)
+			_, isNumber := ParseNumber(value)
 			sum = sum.plus(result{n, max(gapIf(!isNumber), p.gaps[in.Ref])})
 		}
 	}

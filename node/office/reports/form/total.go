@@ -115,7 +115,7 @@ func combine(in *Input, parts []Part) string {
 			continue
 		}
 		values, named = append(values, value), append(named, p.Commune+": "+value)
-		if n, ok := ParseNumber(value); ok {
+		if n, ok := in.knownPart(value); ok {
 			sum, numbers = sum+n, numbers+1
 		}
 	}
@@ -376,12 +376,15 @@ func (a *adder) addDetails(b *Book, title string, inputs []*Input, formulas []Re
 		}
 	}
 	for _, in := range inputs {
-		plain := Input{Kind: Text}
+		plain := Input{Kind: Text, Preset: in.Preset}
 		if in.Kind == Number || in.Kind == Rate {
 			plain.Kind = Number
 		}
 		_, isNumber := ParseNumber(b.values[in.Ref])
 		addRow(in.Ref, in.Name(), isNumber && in.Kind == Number, func(i int) result {
+			if n, is := in.LowerBound(parts[i].Values[in.Ref]); is {
+				return result{n, atLeast}
+			}
 			return result{plain.typed(parts[i].Values[in.Ref]), parts[i].gaps[in.Ref]}
 		})
 	}

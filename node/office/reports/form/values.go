@@ -168,6 +168,7 @@ func oneLine(s string) string {
 func (in *Input) Clean(typed string) (string, *node.Text) {
 	s := oneLine(typed)
 	choice, chosen := in.choice(s)
+	bound, isBound := cutAtLeast(s)
 	switch {
 	case s == in.Preset: // the province's own words are never a fault
 		return s, nil
@@ -180,6 +181,8 @@ func (in *Input) Clean(typed string) (string, *node.Text) {
 		return s, &node.Text{VI: fmt.Sprintf("Dài quá %d ký tự.", MaxText), EN: fmt.Sprintf("Longer than %d characters.", MaxText)}
 	case s == "" || in.Kind == Text || in.keepsZeros(s):
 		return s, nil
+	case in.Kind == Number && isBound && bound != "":
+		return in.cleanLowerBound(bound)
 	case in.Kind == Moment:
 		if t, ok := dates.Read(s); ok {
 			return formatMoment(t), nil
@@ -211,6 +214,9 @@ func askWhich(typed string) *node.Text {
 // AsTyped returns what has to be typed to give a value that is stored or computed. Among people, a typed 1,125 is 1125,
 // while a stored one is a fraction and stays one.
 func (in *Input) AsTyped(value string) string {
+	if n, is := in.LowerBound(value); is {
+		return atLeast.mark(in.AsTyped(FormatNumber(n)))
+	}
 	n, err := numbers.Read(value, numbers.Typed)
 	if err == nil && in.Kind != Text && value != in.Preset && in.notationFor(value) == numbers.Whole {
 		return FormatNumber(n.Float()) + "0"

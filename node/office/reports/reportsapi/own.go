@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
-func (h Handlers) ownRoutes() []route.Route {
+func (h Handlers) officeRoutes() []route.Route {
 	return route.Group(route.TagReports, route.Office,
 		route.New(route.Get("/own-forms", schema.Read, "own-forms",
 			"The workbooks that the office fills in for others than its province, the newest first."), h.ownForms),
@@ -20,6 +20,7 @@ func (h Handlers) ownRoutes() []route.Route {
 			WithFile(form.MaxBytes), h.addOwn),
 		route.New(route.Put("/own-forms/{id}/removed", schema.Write, "remove-own-form",
 			"Take a form off the list, or put it back."), h.removeOwn),
+		h.hamletQuestionsRoute(),
 	)
 }
 

@@ -48,7 +48,7 @@ type Engine interface {
 // Routes returns the routes of reports.
 func (h Handlers) Routes() []route.Route {
 	h.desk = sync.OnceValue(h.reportDesk)
-	return append(h.ownRoutes(), route.Group(route.TagReports, route.Everywhere,
+	return append(h.officeRoutes(), route.Group(route.TagReports, route.Everywhere,
 		route.New(route.Get("/reports", schema.Read, "reports", "All reports, the most urgent first.").
 			With(route.Policy{Impersonal: true}), h.list),
 		route.New(route.Post("/reports", schema.Write, "request-report",
@@ -92,6 +92,7 @@ func (h Handlers) reportDesk() *reports.Desk {
 	} else {
 		d.Office, d.Unguarded = h.Desk().Commune, h.Unfiltered
 		d.Roll, d.Sees = h.Roll, h.Records.Sees
+		d.Replies = Replies(h.Unfiltered, h.Pack)
 		d.SeesPeople = func(ctx context.Context) bool { return slices.Contains(h.Rights(ctx), schema.SeeResidents) }
 	}
 	return d
@@ -282,6 +283,9 @@ type fillReportInput struct {
 		Workbook []byte            `json:"workbook,omitempty" doc:"Instead: the form as it was filled in with Excel."`
 
 		Confirmed bool `json:"confirmed,omitempty" doc:"Take the workbook although it names another period or unit."`
+
+		Offer string   `json:"offer,omitempty" doc:"Instead: decide about this version of the hamlets' answers."`
+		Take  []string `json:"take,omitempty" maxItems:"2000" doc:"The cells that get the hamlets' answers."`
 	}
 }
 
@@ -294,6 +298,9 @@ func (h Handlers) fill(ctx context.Context, _ route.Caller, in *fillReportInput)
 	}
 	if in.Body.Workbook != nil {
 		return h.after(ctx, in.ID, h.desk().TakeWorkbook(ctx, in.ID, in.Body.Workbook))
+	}
+	if in.Body.Offer != "" {
+		return h.after(ctx, in.ID, h.desk().TakeReplies(ctx, in.ID, in.Body.Offer, in.Body.Take))
 	}
 	if in.Body.TakeList {
 		return h.after(ctx, in.ID, h.desk().TakeList(ctx, in.ID))

@@ -22,6 +22,7 @@ import { Cautions, paperFootnote } from './Cautions'
 import { CellDoubts } from './CellDoubts'
 import { Facts } from './Facts'
 import { FilingCard } from './Filing'
+import { AskHamlets, HamletAnswers } from './Hamlets'
 import { OfficeStep } from './NextStep'
 import { OwnActions } from './OwnForms'
 import { periodicId, periodicKindOf, type PeriodicKind } from './periodic'
@@ -145,6 +146,7 @@ export function OneReport({ id }: { id: string }) {
       )}
       {change.isError && <ProblemNote error={change.error} title={t('problem.notSaved')} />}
       {failure !== null && <ProblemNote error={failure} />}
+      {page.hamlets && <HamletAnswers id={id} offer={page.hamlets} writes={writes} />}
       <Cautions page={page} writes={writes}>
         {disaster && writes && (
           <OfficeStep page={page} disaster={disaster} onTakeList={() => fill({ take_list: true })} />
@@ -230,6 +232,7 @@ function OfficeActions({ id, page, change }: Actions) {
     )
   return (
     <>
+      <AskHamlets report={page.report} />
       <TakeWorkbook id={id} change={change} />
       <SendButton id={id} page={page} saving={change.isPending} />
     </>

@@ -46,6 +46,7 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
       >
         <ShortNote sources={page.short_sources} />
         {disaster ? <OpenRanges page={page} /> : <Differences page={page} />}
+        {page.hamlets?.is_new && <Note tone="wait">{t('reports.hamlets.news', { n: page.hamlets.cells.length })}</Note>}
         <WrongCell page={page} />
         <Warnings page={page} />
         {inWords.length > 0 && !own && (

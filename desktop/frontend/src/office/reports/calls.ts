@@ -7,6 +7,7 @@ export type AffectedHousehold = Schemas['AffectedHousehold']
 export type ReliefList = Schemas['ReliefList']
 export type Report = Schemas['Report']
 export type FormSource = Schemas['FormSource']
+export type ReportOffer = Schemas['ReportOffer']
 export type ReportPage = Schemas['ReportPage']
 export type ReportBlock = Schemas['ReportBlock']
 export type ReportCell = Schemas['ReportCell']
@@ -54,6 +55,7 @@ export const reportsCalls = ({ client, run }: Transport) => ({
     run(client.POST('/api/v0/reports/{id}/total', { ...at({ id }), body: { version, confirmed } })),
   previewReport: (body: Schemas['ReportTemplate']) => run(client.POST('/api/v0/reports/preview', { body })),
   requestReport: (body: ReportOrder, key: string) => run(client.POST('/api/v0/reports', { body, ...keyed(key) })),
+  reportQuestions: (id: string) => run(client.GET('/api/v0/reports/{id}/questions', at({ id }))),
   ownForms: () => run(client.GET('/api/v0/own-forms')),
   addOwnForm: (body: Schemas['OwnFormOrder']) => run(client.POST('/api/v0/own-forms', { body })),
   removeOwnForm: (id: string, removed: boolean) =>

@@ -88,7 +88,7 @@ export function tally(page: ReportPage) {
 /** The names of the number cells that the officer has answered in words, which no sum includes. */
 export const answeredInWords = (page: ReportPage) =>
   cellsOf(page).flatMap(({ input }) =>
-    input?.kind === 'number' && input.origin === 'typed' && !input.fault && !/^-?\d+(,\d+)?$/.test(input.value)
+    input?.kind === 'number' && input.origin === 'typed' && !input.fault && !/^(≥ )?-?\d+(,\d+)?$/.test(input.value)
       ? [input.name]
       : [],
   )
