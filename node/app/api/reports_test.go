@@ -59,3 +59,31 @@ func TestASpecialistCannotReadOtherFieldsDossiersInAReportsList(t *testing.T) {
 
 	limited.ask("GET", request("HỒ SƠ\n!Chỉ tiêu|Số lượng\n|Tiếp nhận|\n|Đã xong|", table), nil).is(200)
 }
+
+func TestAnOwnFormIsKeptFromThoseWhoMayNotSeeItsSource(t *testing.T) {
+	lan := newOffice(t).signIn("lan")
+	limited := lan.specialist(fieldValues{"fields": []string{"Chứng thực"}, "fields_only": true})
+	dossier := lan.put("dossiers", fieldValues{"MaTTHC": birthRegistration, "ChuHoSo": "Người Ẩn"})
+	workbook := testkit.Must(stock.Bytes("BIỂU\n!Chỉ tiêu|Số lượng\n|Trâu|\n|Bò|"))
+	lan.ask("POST", "/api/v0/reports/preview", fieldValues{"workbook": workbook, "trial": fieldValues{}}).is(200)
+	order := fieldValues{
+		"workbook": workbook, "title": "Biểu riêng", "from": "2026-11-01", "to": "2026-11-30",
+		"source": fieldValues{"collection": "dossiers", "record": dossier.ID, "file": "f1"},
+	}
+	limited.ask("POST", "/api/v0/own-forms", order).is(404)
+	var made struct{ ID string }
+	lan.ask("POST", "/api/v0/own-forms", order).is(200).read(&made)
+	for _, part := range []string{"", "/workbook", "/questions"} {
+		lan.ask("GET", "/api/v0/reports/"+made.ID+part, nil).is(200)
+		limited.ask("GET", "/api/v0/reports/"+made.ID+part, nil).is(404)
+	}
+	for _, answer := range []*answer{
+		limited.ask("GET", "/api/v0/own-forms", nil),
+		limited.ask("POST", "/api/v0/collections/own_forms/search", fieldValues{}),
+		limited.ask("POST", "/api/v0/collections/own_form_files/search", fieldValues{}),
+	} {
+		if text := string(answer.raw); strings.Contains(text, made.ID) || strings.Contains(text, "Phan") {
+			t.Errorf("the form shows in %.200s", text)
+		}
+	}
+}

@@ -28,9 +28,12 @@ func (l Limits) KeepOut(c *schema.Collection) bool {
 }
 
 // IsUnlisted reports whether nobody may list a collection, whatever her rights: the access log, the credentials, and
-// the decisions and hamlets' forms that only their own feature shows.
+// the decisions and forms that only their own feature shows.
 func IsUnlisted(c *schema.Collection) bool {
-	unlisted := []string{access.Digests, "person_decisions", naturalkey.Decisions, closedbooks.Collection}
+	unlisted := []string{
+		access.Digests, "person_decisions", naturalkey.Decisions, closedbooks.Collection,
+		"own_forms", "own_form_files", "own_form_answers",
+	}
 	return slices.Contains(unlisted, c.ID) || c.KeptBy == "passwords" || isFromHamlets(c)
 }
 
