@@ -53,9 +53,10 @@ func (h hamletList) codeOf(row string) string {
 	for _, key := range []func(string) string{nameKey, bare} {
 		var today, former []string
 		for _, item := range h.items {
+			names := []string{key(item.Code), key(item.Listed), key(h.changes.OwnName(item.Code, ""))}
 			if key(item.Label.VI) == key(row) && !h.changes.IsMerged(item.Code) {
 				today = append(today, item.Code)
-			} else if slices.Contains([]string{key(item.Code), key(item.Listed), key(h.changes.OwnName(item.Code, ""))}, key(row)) {
+			} else if slices.Contains(names, key(row)) {
 				former = append(former, item.Code)
 			}
 		}
@@ -174,7 +175,8 @@ func (d *Desk) addReplies(w *filling, known form.Values) (err error) {
 	}
 	ofHamlets := h.tables(w.form)
 	inputsAt := func(place string) []*form.Input {
-		return filter(w.form.InputsOf(w.office, known), func(in *form.Input) bool { return placeOf(in, ofHamlets) == place })
+		isThere := func(in *form.Input) bool { return placeOf(in, ofHamlets) == place }
+		return filter(w.form.InputsOf(w.office, known), isThere)
 	}
 	w.offered, w.newRows = form.Values{}, form.Values{}
 	delete(byPlace, "")

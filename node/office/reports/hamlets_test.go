@@ -57,7 +57,9 @@ func newCold(t *testing.T, sketch string) *cold {
 		p.Replies = reportsapi.Replies(p.node, p.Pack)
 	}
 	server, template := w.nodes.Province("04"), must(stock.Bytes(sketch))
-	w.centre = peer{&reports.Desk{Engine: server, Pack: w.hub.Pack, Now: w.nodes.Now, SaveIn: server.SaveIn, Centre: true}, server}
+	w.centre = peer{&reports.Desk{
+		Engine: server, Pack: w.hub.Pack, Now: w.nodes.Now, SaveIn: server.SaveIn, Centre: true,
+	}, server}
 	w.uplink.node = w.nodes.Box("04")
 	w.ask(template, false)
 	if sketch == coldForm {
@@ -77,7 +79,9 @@ func (w *cold) askHamlets(hamlets ...string) (asked []string) {
 	in.DueMS = w.nodes.Now().Add(time.Hour).UnixMilli()
 	for _, q := range must(w.a.HamletQuestions(w.Context(), w.id)) {
 		asked = append(asked, q.Label+"/"+q.Unit)
-		in.Questions = append(in.Questions, hamletquestions.HamletQuestion{Label: q.Label, Kind: "number", Unit: q.Unit, Place: q.Place})
+		in.Questions = append(in.Questions, hamletquestions.HamletQuestion{
+			Label: q.Label, Kind: "number", Unit: q.Unit, Place: q.Place,
+		})
 	}
 	env := part.Env{
 		Unfiltered: w.a.node.Engine, Pack: w.a.Pack, Scope: "c/" + communeCode, Now: w.nodes.Now,
@@ -182,7 +186,9 @@ func TestACorrectionLeavesATypedCellAndIsOfferedOnce(t *testing.T) {
 func TestMergedAndRenamedHamletsCountOnce(t *testing.T) {
 	const head = "RÉT\n!TT|Thôn|Dê chết (con)|Tỷ lệ chuồng kín (%)\n"
 	for name, c := range map[string]struct{ rows, want string }{
-		"blank rows": {"|1|||\n", "B3=Thượng Mới typed|C3=5 typed|D3=Đang thống kê typed|B3+1=Trung typed|D3+1=90 typed"},
+		"blank rows": {
+			"|1|||\n", "B3=Thượng Mới typed|C3=5 typed|D3=Đang thống kê typed|B3+1=Trung typed|D3+1=90 typed",
+		},
 		"former names": {
 			"|1|Thôn Hạ||\n|2|Thượng||\n|3|Trung||\n|4|Nà Lạ||\n",
 			"C3=2 typed;3 typed;1 typed;Đang thống kê typed|D3=50 typed;70 typed",

@@ -69,7 +69,8 @@ func (w *filling) offer() *ReportOffer {
 	if len(w.replies) == 0 {
 		return nil
 	}
-	o := &ReportOffer{Cells: []ReportOffered{}, Version: downlink.Digest([]byte(w.offered.Encode() + w.values.Encode()))}
+	o := &ReportOffer{Cells: []ReportOffered{}}
+	o.Version = downlink.Digest([]byte(w.offered.Encode() + w.values.Encode()))
 	for _, r := range w.replies {
 		o.Requests = append(o.Requests, ReportAsking{r.Request, r.Title})
 	}
@@ -99,7 +100,8 @@ func (d *Desk) TakeReplies(ctx context.Context, id, seen string, cells []string)
 	return d.edit(ctx, id, func(w *filling) error {
 		o := w.offer()
 		if o == nil || o.Version != seen {
-			return node.Errorf(node.Conflict, "Số liệu vừa thay đổi. Hãy xem lại.", "the figures have just changed; look again")
+			return node.Errorf(node.Conflict, "Số liệu vừa thay đổi. Hãy xem lại.",
+				"the figures have just changed; look again")
 		}
 		taken := form.Values{}
 		for _, in := range filter(w.inputs, func(in *form.Input) bool { return slices.Contains(cells, in.String()) }) {

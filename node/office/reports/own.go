@@ -89,7 +89,9 @@ func (d *Desk) ownReports(records fields.Records) (all []*report, err error) {
 	for _, r := range all {
 		slices.SortFunc(r.own().answers, compareAnswers)
 	}
-	slices.SortFunc(all, func(a, b *report) int { return cmp.Or(cmp.Compare(b.askedMS, a.askedMS), cmp.Compare(a.id, b.id)) })
+	slices.SortFunc(all, func(a, b *report) int {
+		return cmp.Or(cmp.Compare(b.askedMS, a.askedMS), cmp.Compare(a.id, b.id))
+	})
 	return all, err
 }
 
@@ -167,7 +169,8 @@ func (d *Desk) checkSource(ctx context.Context, s FormSource) error {
 		return err
 	}
 	if c, _ := d.Pack().Collection(s.Collection); c.Confidential || c.IsSecret(v.Values) {
-		return node.Errorf(node.Forbidden, "Tệp này hạn chế người xem nên không dùng làm biểu được. Hãy điền bằng Excel.",
+		return node.Errorf(node.Forbidden,
+			"Tệp này hạn chế người xem nên không dùng làm biểu được. Hãy điền bằng Excel.",
 			"this file is restricted, so it can't become a form; fill it in with Excel")
 	}
 	return nil

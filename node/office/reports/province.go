@@ -90,7 +90,8 @@ func (d *Desk) ordered(ctx context.Context, o Order) (r *report, template []byte
 	to, badTo := time.Parse(time.DateOnly, o.To)
 	switch o.Title = strings.Join(strings.Fields(o.Title), " "); {
 	case len(f.Inputs(nil)) == 0:
-		return nil, nil, invalid("Biểu không có ô nào để xã điền. Hãy kẻ khung cho bảng, hoặc chọn từng ô.", "the form has no cell to fill in; give its table borders, or choose the cells")
+		return nil, nil, invalid("Biểu không có ô nào để xã điền. Hãy kẻ khung cho bảng, hoặc chọn từng ô.",
+			"the form has no cell to fill in; give its table borders, or choose the cells")
 	case d.Centre && !hasSums(f):
 		return nil, nil, errNoSums
 	case o.Title == "":

@@ -357,7 +357,7 @@ type Report struct {
 	Households bool   `json:"households,omitempty" doc:"An office's list of affected households offers it numbers."`
 	BeganMS    int64  `json:"began_ms,omitempty" doc:"Of a disaster on the built-in form."`
 
-	Own    bool        `json:"own,omitempty" doc:"A form of the office, which isn't sent. It is closed once it is removed."`
+	Own    bool        `json:"own,omitempty" doc:"The office's form, which isn't sent. Removing closes it."`
 	Source *FormSource `json:"source,omitempty"`
 
 	Approval string `json:"approval,omitempty" enum:"approved,outdated" doc:"In the list: of its total for the centre."`

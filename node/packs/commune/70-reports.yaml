@@ -222,7 +222,7 @@ collections:
       - {id: 6, name: Tu, label: {vi: Từ ngày, en: From}, type: date}
       - {id: 7, name: Den, label: {vi: Đến ngày, en: To}, type: date, sortable: true}
       - {id: 12, name: CachDien, label: {vi: Cách điền đã xác nhận, en: Confirmed ties}, type: list, max: 8000}
-      - {id: 30, name: Nguon, label: {vi: Tệp đính kèm gốc, en: The attachment that it was made of}, type: text, max: 300}
+      - {id: 30, name: Nguon, label: {vi: Tệp đính kèm gốc, en: Its attachment}, type: text, max: 300}
       - {id: 31, name: DaBo, label: {vi: Đã bỏ, en: Removed}, type: bool}
     sections:
       - {label: {vi: Biểu, en: Form},

@@ -74,7 +74,8 @@ func baseName(u units.Unit) string {
 // AddsUp reports whether the hamlets' numbers for an input can be added. A share can't, whatever its type says.
 func (in *Input) AddsUp() bool {
 	isShare := func(heading string) bool { return strings.Contains(heading, "(%)") }
-	return in.Kind == Number && in.Unit != "%" && !slices.ContainsFunc(slices.Concat(last(in.Labels), in.Heads), isShare)
+	headings := slices.Concat(last(in.Labels), in.Heads)
+	return in.Kind == Number && in.Unit != "%" && !slices.ContainsFunc(headings, isShare)
 }
 
 // Factor converts a number that was asked for in some unit to an input's unit. It is 0 if the units don't convert.
