@@ -26,6 +26,8 @@ type Queue struct {
 	Name node.Text `json:"name"`
 	// Days is how many working days an item may wait.
 	Days int `json:"days"`
+	// Page is the address at which a province lists its records, if it has one. An office doesn't report it.
+	Page string `json:"-"`
 }
 
 // Item is one thing that waits.

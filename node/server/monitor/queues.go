@@ -72,7 +72,7 @@ func hasOnlyOlderMain(machines []Machine) bool {
 func (a *Attention) backlogItem(b queues.Backlog) officestatus.AttentionItem {
 	item := officestatus.NewItem(trouble.Backlog, a.Level, b.ID, "", b.Count)
 	days := (b.UntilMS - b.SinceMS) / dayMS
-	item.SinceMS, item.Text = b.SinceMS, node.Text{
+	item.SinceMS, item.Records, item.Text = b.SinceMS, b.Page, node.Text{
 		VI: fmt.Sprintf("%s quá %d ngày làm việc: %d, lâu nhất %d ngày", b.Name.VI, b.Days, b.Count, days),
 		EN: fmt.Sprintf("%s for over %d working days: %d, the oldest for %d days", b.Name.EN, b.Days, b.Count, days),
 	}

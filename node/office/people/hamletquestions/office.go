@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/loop"
 	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
@@ -28,7 +29,7 @@ func New(env part.Env) *Service { return &Service{Env: env} }
 
 // Part returns what the feature adds to a node.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "hamletquestions", Loops: []loop.Loop{
+	return part.Part{Name: "hamletquestions", Queues: []queues.Source{s.differing}, Loops: []loop.Loop{
 		{Name: "hamletquestions.acknowledge", Run: s.Acknowledge, Watch: []string{answers.Name()}},
 	}}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/feature/part/parttest"
 	"github.com/vungxa/vungxa/node/office/dossiers/slips/slipcode"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
 	"github.com/vungxa/vungxa/node/privacy/erasures"
@@ -260,7 +261,9 @@ func TestAnAnswerThatArrivesWhileSheTypesIsAQuestion(t *testing.T) {
 	if waiting := testkit.Must(w.box.Waiting()).Items; len(waiting) != 1 || !waiting[0].Differs {
 		t.Errorf("her first page has %+v", waiting)
 	}
+	parttest.WantWaiting(t, w.box.Part(), 1)
 	w.typeIn(w.box, id, "Hạ", buffaloes("0"))
+	parttest.WantWaiting(t, w.box.Part(), 0)
 	if got, want := w.grid(w.box, id).Totals[0], (HamletTotal{Hamlets: 1, AtLeast: true}); got != want {
 		t.Errorf("once she has settled it, the total is %+v, want %+v", got, want)
 	}

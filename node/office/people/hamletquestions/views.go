@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/text/collation"
+	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/office/dossiers/slips/slipcode"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
@@ -171,23 +172,46 @@ func (s *Service) List(ctx context.Context, cursor string) (HamletRequests, erro
 	return list, nil
 }
 
-// Waiting returns the open requests that are due within a day, or have differing answers. One that nobody closes is
-// left out a month after its deadline.
+const day = 24 * time.Hour
+
+// Waiting returns the open requests that are due within a day, or have differing answers.
 func (s *Service) Waiting() (HamletRequests, error) {
-	const day = 24 * time.Hour
+	grids, err := s.recentGrids()
+	list := HamletRequests{Items: []HamletRequestLine{}}
+	for _, grid := range grids {
+		if line := lineOf(grid); line.Differs || line.DueMS <= s.Now().Add(day).UnixMilli() {
+			list.Items = append(list.Items, line)
+		}
+	}
+	return list, err
+}
+
+// recentGrids returns those of the open requests. One that nobody closes is left out a month after its deadline.
+func (s *Service) recentGrids() ([]HamletGrid, error) {
 	now := s.Now()
 	recent := subset.Dated{
 		Field: requests.Due.Name(), FromMS: now.Add(-30 * day).UnixMilli(), ToMS: now.AddDate(10, 0, 0).UnixMilli(),
 	}
 	candidates := fields.Candidates{Of: s.Unfiltered, Subsets: []subset.Subset{recent}}
-	grids, err := gridsOf(candidates, s.Unfiltered, s.Pack(), func(r HamletRequest) bool {
+	return gridsOf(candidates, s.Unfiltered, s.Pack(), func(r HamletRequest) bool {
 		return !r.Closed && r.DueMS >= recent.FromMS
 	})
-	list := HamletRequests{Items: []HamletRequestLine{}}
+}
+
+var differingQueue = queues.Queue{
+	ID: "hamlet-answers", Days: 5,
+	Name: node.Text{VI: "Thôn trả lời khác nhau chưa ai chốt", EN: "Hamlets' differing answers not settled"},
+}
+
+// differing lists the hamlets whose answers differ, in the requests of [Service.Waiting].
+func (s *Service) differing(_ context.Context, add func(queues.Item)) error {
+	grids, err := s.recentGrids()
 	for _, grid := range grids {
-		if line := lineOf(grid); line.Differs || line.DueMS <= now.Add(day).UnixMilli() {
-			list.Items = append(list.Items, line)
+		for _, row := range grid.Rows {
+			if row.differs() {
+				add(queues.Item{Queue: differingQueue, Scope: s.Scope, SinceMS: row.Answers[len(row.Answers)-1].ReceivedMS})
+			}
 		}
 	}
-	return list, err
+	return err
 }

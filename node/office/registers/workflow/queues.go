@@ -41,7 +41,8 @@ var (
 
 // in returns a register's own queue of a kind.
 func in(c *schema.Collection, q queues.Queue) queues.Queue {
-	return queue(q.ID+"/"+c.ID, q.Days, c.Label.VI+" "+q.Name.VI, c.Label.EN+" "+q.Name.EN)
+	q.ID, q.Page, q.Name = q.ID+"/"+c.ID, "/c/"+c.ID, node.Textf("%s %s", "%s %s", c.Label, q.Name)
+	return q
 }
 
 // ProvinceQueues declares the queues that a province counts in its communes' registers.
