@@ -75,7 +75,12 @@ export function AskDialog({ first = {}, origin = first.report ?? '', close }: Pr
     if (lacksDue) return
     const { title, text, report } = form
     const hamlets = form.hamlets ?? offered.map(({ code }) => code)
-    const questions = form.questions.map(({ id: _, ...question }) => question)
+    const questions = form.questions.map(({ kind, label: words = '', unit = '', place = '' }) => ({
+      kind,
+      label: words,
+      unit,
+      place,
+    }))
     ask.mutate({ title, text, report, hamlets, questions, due_ms: due === null ? 0 : Date.parse(due) })
   }
   const [added, setAdded] = useState<number>()

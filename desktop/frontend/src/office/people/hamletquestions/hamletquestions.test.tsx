@@ -1,13 +1,10 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { nodeState, schema as usualSchema } from '../../../testkit/pack'
 import { draw, fakeApi } from '../../../testkit/render'
 import { AskDialog } from './AskDialog'
 import type { Answer, Grid, hamletQuestionsCalls, Row } from './calls'
 import { GridPage } from './GridPage'
-
-const copyText = vi.hoisted(() => vi.fn((_text: string) => Promise.resolve(true)))
-vi.mock('../../../base/ui/clipboard', () => ({ copyText }))
 
 const at = Date.parse('2026-11-23T09:12:00+07:00')
 const answer = (id: string, n: string, more?: Partial<Answer>) => ({ id, values: { 1: n }, received_ms: at, ...more })
@@ -87,12 +84,14 @@ it('exports exact numbers as numbers and silence as nothing, under a title witho
 })
 
 it('copies only the words of a request for Zalo', async () => {
+  const copied: unknown[] = []
+  const execCommand = () => copied.push(document.querySelector('textarea')?.value) > 0
+  Object.defineProperty(document, 'execCommand', { value: execCommand, configurable: true })
+  onTestFinished(() => void Reflect.deleteProperty(document, 'execCommand'))
   await draw(<GridPage grid={grid} />, { api: newApi() })
   await press('Chép cho Zalo')
   await screen.findByText(/Đã chép/)
-  expect(copyText).toHaveBeenCalledWith(
-    'Gia súc chết rét\nĐếm từ 05/01.\n1. Trâu chết (con)\n2. Bò chết\nHạn 23/11/2026 09:12',
-  )
+  expect(copied).toEqual(['Gia súc chết rét\nĐếm từ 05/01.\n1. Trâu chết (con)\n2. Bò chết\nHạn 23/11/2026 09:12'])
 })
 
 it('settles only the answers that she saw when she began, and refuses a number that it cannot read', async () => {
@@ -133,7 +132,7 @@ it('asks all hamlets that still exist, and needs a deadline only for questions',
     await press('Gửi câu hỏi')
     expect(api.askHamlets).toHaveBeenCalled()
   })
-  const questions = [{ kind: 'number', label: 'Trâu chết' }]
+  const questions = [{ kind: 'number', label: 'Trâu chết', unit: '', place: '' }]
   expect(api.askHamlets).toHaveBeenCalledWith(
     { title: 'Rét', text: '', report: '', hamlets: ['Hạ'], questions, due_ms: Date.parse('2026-11-24T17:00+07:00') },
     expect.any(String),
