@@ -63,9 +63,10 @@ function PickCells({ report, close }: { report: Report; close: () => void }) {
   if (asking && now !== null) {
     const questions = all
       .filter(({ place }) => picked.includes(place))
-      .map(({ by_hamlet: _, ...question }) => ({
-        ...question,
-        label: question.label.slice(-200),
+      .map(({ place, label, unit = '' }) => ({
+        place,
+        unit,
+        label: label.slice(-200),
         kind: 'number' as const,
       }))
     const first = {

@@ -1,10 +1,9 @@
 // The province's clerk drops a template, ties its rows and columns to what is counted, and sends it. At an office
 // the same steps make a form of its own, also of the attachment that the address names as ?from=REGISTER/ID/HASH.
 import { Button, Checkbox, FileButton, NativeSelect, TextInput } from '@mantine/core'
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useMutation } from '@tanstack/react-query'
 import { useMemo, useRef, useState, type DragEvent, type ReactNode } from 'react'
 import { Redirect } from 'wouter'
-import { useSearch } from 'wouter/use-browser-location'
 import { useSeat } from '../../base/api/seat'
 import { useSendOnce } from '../../base/api/idempotency'
 import { Tabs } from '../../base/ui/Tabs'
@@ -26,50 +25,17 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { AddedColumns } from './AddedColumns'
 import { LineList } from './LineList'
-import { useOwnForms } from './OwnForms'
 import { Picker } from './Picker'
 import { cellsOf, encoded, tally } from './queries'
 import css from './reports.module.css'
 import { Sheets } from './Sheets'
 import { TrialTotal } from './TrialTotal'
 import { Withheld } from './Withheld'
+import { useAttachment } from './useAttachment'
 import { nextWaiting, useTying, type Template } from './useTying'
 import { type Report, type ReportCell, type ReportLine, type ReportOrder, type Tie, reportsCalls } from './calls'
 import { reportsPaths } from './paths'
 import { reportsTexts } from './texts'
-
-/** The attachment that the address names, or the form that has been made of it. */
-function useAttachment() {
-  const { t } = useWords(reportsTexts)
-  const api = useApi()
-  const [collection = '', record = '', file = ''] = (new URLSearchParams(useSearch()).get('from') ?? '').split('/')
-  const forms = useOwnForms(file !== '')
-  const read = useQuery({
-    queryKey: ['attached template', collection, record, file],
-    queryFn: async (): Promise<Template> => {
-      const [{ files }, content] = await Promise.all([
-        api.record(collection, record),
-        api.fileContent(collection, record, file),
-      ])
-      const name = files?.find(({ hash }) => hash === file)?.name ?? ''
-      return {
-        id: 0,
-        name,
-        workbook: await encoded(new File([content], name), t),
-        source: { collection, record, file },
-      }
-    },
-    enabled: forms.isSuccess && file !== '',
-    staleTime: Infinity,
-    gcTime: 0,
-    retry: false,
-  })
-  // An outdated list may still have a form that she has removed in order to make it again.
-  const made = (forms.isFetching ? [] : forms.data)?.find(
-    ({ source }) => source?.record === record && source.file === file,
-  )
-  return { template: read.data, made, error: forms.error ?? read.error, loading: forms.isLoading || read.isLoading }
-}
 
 export function RequestPage() {
   const { t } = useWords(reportsTexts)
