@@ -30,7 +30,7 @@ import (
 // This file lists the counts that are far from usual. counts.go counts, and package overview judges.
 
 const (
-	mostReadForAPage = 1000 // records; a loop reads more
+	mostReadForAPage = 500 // records; a loop reads more
 	mostWaitForLoop  = 50 * time.Millisecond
 	importLagDays    = 8 // until a weekly import has brought a day's work
 	mostAlso         = 3 // further counts that a line's advice gives
