@@ -39,6 +39,8 @@ type tourAnswer struct {
 	Dossier    string `json:"dossier"`
 	LookupCode string `json:"lookup_code"`
 	Register   string `json:"register"`
+	Report     string `json:"report"`
+	Request    string `json:"request"`
 	Passphrase string `json:"passphrase"`
 	Stage      stage  `json:"stage"`
 
@@ -73,6 +75,7 @@ func (t *Tour) answer(
 	}
 	out = tourAnswer{
 		Dossier: state.Dossier, LookupCode: state.LookupCode, Register: repairsID, Passphrase: Passphrase, Stage: stage,
+		Report: state.Report, Request: state.Request,
 	}
 	err = t.visit(ctx, stage, func(v visit) {
 		if r.Link != "" {

@@ -15,13 +15,15 @@ import (
 //go:embed house.jpg
 var housePhoto string
 
+const slipHamlet = "Thôn Thượng"
+
 // printHamletSlip switches hamlets' phones on, and returns what stands after the # on one hamlet's slip.
 func (t today) printHamletSlip() (key string) {
 	t.province.do("PUT province/public/phones", `{"on": true}`)
 	const register = hamletforms.RegisterForm + repairsID
 	repeat(t.box, func(all hamletforms.HamletSlips) bool { return all.PhonesOn }, "GET hamlet-slips", "")
-	slip := t.box.do("POST hamlet-slips", `{"hamlet": "Thôn Thượng", "forms": [%q, %q, %q]}`,
-		hamletforms.DangerForm, hamletforms.DamageForm, register)
+	slip := t.box.do("POST hamlet-slips", `{"hamlet": %q, "forms": [%q, %q, %q]}`,
+		slipHamlet, hamletforms.DangerForm, hamletforms.DamageForm, register)
 	_, key, _ = strings.Cut(slip.Address, "#")
 	repeat(t.box, func(all hamletforms.HamletSlips) bool { return all.Slips[0].AtProvince }, "GET hamlet-slips", "")
 	return key

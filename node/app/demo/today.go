@@ -46,8 +46,11 @@ func (t today) playOffice() tourState {
 	awaitSheet()
 	slip := t.printHamletSlip()
 	t.sendHamletForms(slip)
+	report, request := t.askAboutCattle()
 	t.disagree()
-	return tourState{Dossier: path.Base(dossier), LookupCode: t.printSlip(dossier), HamletSlip: slip}
+	return tourState{
+		Dossier: path.Base(dossier), LookupCode: t.printSlip(dossier), HamletSlip: slip, Report: report, Request: request,
+	}
 }
 
 // playCountry does the rest. A visitor may have cut the commune's links by now, so it must not wait for the commune.

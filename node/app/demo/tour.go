@@ -40,6 +40,8 @@ type tourState struct {
 	Dossier    string `json:"dossier"`     // the one that a visitor edits on two machines
 	LookupCode string `json:"lookup_code"` // on that dossier's slip
 	HamletSlip string `json:"hamlet_slip"` // what stands after its #
+	Report     string `json:"report"`      // the one for which the hamlets are asked
+	Request    string `json:"request"`     // to the hamlets
 }
 
 // makeTour creates the nodes and their past.

@@ -31,7 +31,7 @@ export function TourBar() {
           </>
         )}
       </div>
-      {stop?.id === 'hamlet' && (
+      {(stop?.id === 'hamlet' || stop?.id === 'answer') && (
         <Button variant="default" onClick={() => openPhone(visit.link)}>
           {t('tour.phone.enter')}
         </Button>
@@ -46,12 +46,17 @@ export function TourBar() {
   )
 }
 
+const withoutText = ['merge', 'request', 'fill', 'total', 'acknowledge', 'follow'] as const
+
+const takesText = (id: Stop['id']): id is Exclude<Stop['id'], (typeof withoutText)[number]> =>
+  !withoutText.some((one) => one === id)
+
 function Instruction({ stop: { id } }: { stop: Stop }) {
   const { t } = useWords(tourTexts)
   return (
     <p>
       {t(`tour.stops.${id}.text`)}{' '}
-      {id !== 'merge' && id !== 'acknowledge' && id !== 'follow' && (
+      {takesText(id) && (
         <span className={css.type}>
           {t('tour.type')} <samp>{t(`tour.stops.${id}.type`)}</samp>
         </span>

@@ -18,6 +18,9 @@ export type Demo = {
   dossier: string
   lookup_code: string
   register: string
+  /** The report for which the hamlets are asked, and that request. A demo of an earlier release has neither. */
+  report?: string
+  request?: string
   passphrase: string
   /** How many stages of the start are over. */
   stage: number

@@ -4,6 +4,8 @@ import { directivesPaths } from '../../office/directives/paths'
 import { hamletFormsPaths } from '../../office/people/hamletforms/paths'
 import { overviewPaths } from '../../office/overview/paths'
 import { benefitsPaths } from '../../office/people/benefits/paths'
+import { hamletQuestionsPaths } from '../../office/people/hamletquestions/paths'
+import { reportsPaths } from '../../office/reports/paths'
 import type { Demo, MachineName, Role } from './calls'
 
 export const machineOf: Record<Role, MachineName> = {
@@ -16,7 +18,7 @@ export const machineOf: Record<Role, MachineName> = {
   centre: 'centre',
 }
 
-export const steps = ['receive', 'merge', 'people', 'hamlet', 'morning', 'communes', 'loop'] as const
+export const steps = ['receive', 'merge', 'people', 'hamlet', 'ask', 'morning', 'communes', 'loop'] as const
 
 export type Step = (typeof steps)[number]
 
@@ -31,6 +33,8 @@ export type Stop<Id = (typeof stops)[number]['id']> = {
 
 const editApplicant = ({ dossier }: Demo) => paths.edit('dossiers', dossier, 'ChuHoSo')
 
+const cattleReport = ({ report }: Demo) => (report ? reportsPaths.report(report) : reportsPaths.reports)
+
 export const stops = [
   { id: 'receive', step: 'receive', role: 'officer' },
   { id: 'laptop', step: 'merge', role: 'officer', offline: true, path: editApplicant },
@@ -38,6 +42,15 @@ export const stops = [
   { id: 'merge', step: 'merge', role: 'officer', path: ({ dossier }) => paths.record('dossiers', dossier) },
   { id: 'people', step: 'people', role: 'officer', path: () => benefitsPaths.households },
   { id: 'hamlet', step: 'hamlet', role: 'officer', path: () => hamletFormsPaths.forms },
+  { id: 'request', step: 'ask', role: 'province', path: cattleReport },
+  {
+    id: 'answer',
+    step: 'ask',
+    role: 'officer',
+    path: ({ request }) => (request ? hamletQuestionsPaths.request(request) : hamletQuestionsPaths.requests),
+  },
+  { id: 'fill', step: 'ask', role: 'officer', path: (demo) => `${cattleReport(demo)}?answers` },
+  { id: 'total', step: 'ask', role: 'province', path: cattleReport },
   { id: 'morning', step: 'morning', role: 'chairman' },
   { id: 'communes', step: 'communes', role: 'province' },
   { id: 'register', step: 'communes', role: 'officer', path: ({ register }) => `${paths.list(register)}/new` },

@@ -59,6 +59,7 @@ export default {
       merge: { name: 'Edit one dossier on two machines', shows: 'Cut the link, change both, and see them merge' },
       people: { name: 'Leave nobody out', shows: 'Who is owed a pension, and who is listed twice' },
       hamlet: { name: 'Hear from a hamlet', shows: 'Its head reports damage by phone, and the office enters it' },
+      ask: { name: 'Ask the hamlets', shows: 'A number is typed once in a hamlet, and reaches the province’s total' },
       morning: { name: 'The chairman’s morning', shows: 'Land dossiers are piling up' },
       communes: {
         name: 'See which commune needs help',
@@ -90,6 +91,13 @@ export default {
         text: 'Open the phone, choose “Thiệt hại do thiên tai” (storm damage), give a name and a day, and press “Lưu phiếu” (save). The form arrives here for you to enter.',
         type: 'Sung A De',
       },
+      request: { text: 'The province has sent a workbook about cattle that died of cold. Bảo Lâm hasn’t answered.' },
+      answer: {
+        text: 'The office has asked its hamlets. Open the phone, choose “Gia súc chết rét”, and send two numbers.',
+        type: '5',
+      },
+      fill: { text: 'Fill the answers into the report, and send it. Some hamlets are silent, so the numbers have ≥.' },
+      total: { text: 'The head’s numbers are in the province’s total, and the ≥ has come along.' },
       morning: {
         text: 'Under To do, send something back with a note. Below the figures, the page has found that dossiers in “Đất đai” (land) are piling up.',
         type: 'Please add the figures',

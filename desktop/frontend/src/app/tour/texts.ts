@@ -59,6 +59,7 @@ export const tourTexts = defineTexts({
       merge: { name: 'Hai máy cùng sửa một hồ sơ', shows: 'Cắt mạng, sửa ở cả hai máy, rồi xem máy gộp lại' },
       people: { name: 'Không bỏ sót ai', shows: 'Ai chưa được hưởng trợ cấp, ai bị ghi hai lần' },
       hamlet: { name: 'Phiếu từ thôn', shows: 'Trưởng thôn ghi thiệt hại trên điện thoại, xã vào sổ' },
+      ask: { name: 'Hỏi các thôn', shows: 'Tỉnh hỏi một con số, trưởng thôn ghi một lần, tỉnh có tổng' },
       morning: { name: 'Buổi sáng của chủ tịch', shows: 'Hồ sơ đất đai đang dồn lại' },
       communes: { name: 'Xã nào cần giúp', shows: 'Xã nào mất liên lạc, vì sao, và một sổ do tỉnh tự tạo' },
       loop: { name: 'Chỉ đạo cả nước', shows: 'Chỉ đạo đi xuống xã, kết quả báo về trung ương' },
@@ -87,6 +88,13 @@ export const tourTexts = defineTexts({
         text: 'Mở điện thoại, chọn Thiệt hại do thiên tai, ghi chủ hộ và ngày rồi lưu. Phiếu sẽ hiện ở đây để bạn vào sổ.',
         type: 'Sùng A Dế',
       },
+      request: { text: 'Tỉnh vừa gửi một biểu Excel hỏi số trâu, bò chết rét. Xã Bảo Lâm chưa trả lời.' },
+      answer: {
+        text: 'Xã đã hỏi các thôn. Mở điện thoại của thôn Thượng, chọn Gia súc chết rét, ghi hai số rồi gửi xã.',
+        type: '7',
+      },
+      fill: { text: 'Điền số của các thôn vào báo cáo, rồi gửi tỉnh. Còn thôn chưa trả lời nên các số mang dấu ≥.' },
+      total: { text: 'Số của trưởng thôn đã nằm trong tổng của tỉnh, và dấu ≥ vẫn đi theo.' },
       morning: {
         text: 'Ở thẻ Cần làm, hãy trả lại một việc kèm ý kiến. Dưới các số liệu, trang cho thấy hồ sơ đất đai đang dồn lại.',
         type: 'Cần bổ sung số liệu',
