@@ -24,6 +24,7 @@ const words = {
     next: 'Tiếp',
     finish: 'Kết thúc',
     data: /Số liệu/,
+    nothingNew: 'Các thôn chưa có số nào mới.',
     directive: 'Clear the overdue dossiers', // The English tour has issued it.
   },
 }
@@ -91,6 +92,29 @@ const stops = {
     await page.locator('main').getByText(text).first().waitFor()
     await phone.close()
   },
+  request: ({ page }) => page.getByRole('heading', { level: 1, name: 'Gia súc chết rét' }).waitFor(),
+  async answer({ page, text }) {
+    const [phone] = await Promise.all([page.waitForEvent('popup'), page.locator('aside[data-stop] button').click()])
+    await phone.getByRole('button', { name: /^Gia súc chết rét/ }).click()
+    await phone.getByLabel(/^Trâu chết/).fill(text)
+    await phone.getByLabel(/^Bò chết/).fill('2')
+    await phone.getByRole('button', { name: 'Gửi xã' }).click()
+    await phone.getByText('Xã đã nhận').waitFor()
+    await page.getByRole('row', { name: /^8 (trên|of) 10.*≥\s18.*≥\s8/ }).waitFor()
+    await phone.close()
+  },
+  async fill({ page, say }) {
+    // The second tour's phone has said the same as the first, so the hamlet still counts once.
+    if (say.nothingNew) return page.getByText(say.nothingNew).waitFor()
+    const confirm = async () => {
+      await page.getByRole('dialog').locator('button[type="submit"]').click()
+      await page.getByRole('dialog').waitFor({ state: 'detached' })
+    }
+    await confirm()
+    await page.locator('[data-page-actions] button').last().click()
+    await confirm()
+  },
+  total: ({ page }) => page.getByRole('row', { name: /Tổng số.*≥\s26/ }).waitFor(),
   async morning({ page, text, say }) {
     await page.locator('[data-finding="Đất đai"]').first().waitFor()
     await page.getByRole('link', { name: say.directive }).waitFor()
@@ -167,7 +191,7 @@ async function takeTour(page, language) {
     await bar.getByRole('link', { name: id === 'follow' ? say.finish : say.next, exact: true }).click()
   }
   await page.locator('[data-stop="centre"] [data-done="true"]').waitFor()
-  equal(await page.locator('[data-done="true"]').count(), 7, 'steps that are marked as done')
+  equal(await page.locator('[data-done="true"]').count(), 8, 'steps that are marked as done')
   const opening = page.waitForRequest(/[?&]m=/)
   await page.locator('button[data-role="citizen"]').click()
   const lookup = new URL((await opening).url())

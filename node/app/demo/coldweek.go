@@ -3,6 +3,7 @@ package demo
 import (
 	"cmp"
 	"encoding/json"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/node/app/demo/sample"
@@ -43,8 +44,9 @@ func (t today) askAboutCattle() (report, request string) {
 	}
 	cells := read[[]reports.ReportQuestion](t.box, "reports/"+report+"/questions")
 	for _, cell := range cells {
+		animal, _, _ := strings.Cut(cell.Label, ",") // The officer shortens what is proposed.
 		ask.Questions = append(ask.Questions,
-			hamletquestions.HamletQuestion{Kind: hamletquestions.Number, Label: cell.Label, Unit: cell.Unit, Place: cell.Place})
+			hamletquestions.HamletQuestion{Kind: hamletquestions.Number, Label: animal, Unit: cell.Unit, Place: cell.Place})
 	}
 	body, err := json.Marshal(ask)
 	t.box.err = cmp.Or(t.box.err, err)

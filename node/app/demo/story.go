@@ -146,6 +146,7 @@ func (s *story) say(h habit, m *machine, at time.Time, bye uint64) error {
 		AtMin: minutesOf(at), UpMin: minutesOf(at) - minutesOf(m.began), Starts: m.starts, Cuts: m.cuts,
 		OffMin: max(0, minutesOf(m.began)-min(minutesOf(m.began), minutesOf(m.stopped))), Bye: bye, Unsent: uint64(saved - m.reached), Full: full,
 		FreeMiB: (100 - full) * diskMiB / 100, BackupDay: 1, Keys: m.protected, Saves: uint64(saved), Version: h.runs(),
+		Generation: fleet.Generation,
 	}
 	if b.Unsent > 0 {
 		b.OldestMin = uint64(at.Sub(m.saved[m.reached]).Minutes())

@@ -73,7 +73,7 @@ func (t *traveller) work(ctx context.Context) (err error) {
 	t.beats = append(t.beats, fleet.Beat{
 		AtMin: minutesOf(now), UpMin: minutesOf(now) - minutesOf(m.began), Starts: m.starts, Cuts: m.cuts, Full: min(94, full), FreeMiB: (100 - min(94, full)) * diskMiB / 100,
 		BackupDay: uint64(max(t.backup, 1)), Keys: m.protected, Saves: t.saves,
-		Version: "v" + t.installer.machine.Version,
+		Version: "v" + t.installer.machine.Version, Generation: fleet.Generation,
 	})
 	return err
 }

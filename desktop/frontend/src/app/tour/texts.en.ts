@@ -94,7 +94,7 @@ export default {
       request: { text: 'The province has sent a workbook about cattle that died of cold. Bảo Lâm hasn’t answered.' },
       answer: {
         text: 'The office has asked its hamlets. Open the phone, choose “Gia súc chết rét”, and send two numbers.',
-        type: '5',
+        type: '7',
       },
       fill: { text: 'Fill the answers into the report, and send it. Some hamlets are silent, so the numbers have ≥.' },
       total: { text: 'The head’s numbers are in the province’s total, and the ≥ has come along.' },
