@@ -34,14 +34,20 @@ export function readNumber(typed, isWhole) {
 /** @type {Record<string, number>} */
 const multiples = { k: 1e3, nghìn: 1e3, ngàn: 1e3, tr: 1e6, triệu: 1e6, tỷ: 1e9, tỉ: 1e9 }
 
-/** @param {Field} field @param {string} typed @returns {{value: string} | Problem} */
-function readQuantity({ type, max, unit = '' }, typed) {
+/** The office would ask about 1.125, and reads 1.1250. @param {number} number */
+const clearly = (number) => (twofold.test(String(number)) ? number.toFixed(4) : String(number))
+
+/** @param {Field} field @param {string} typed @param {boolean} mayCount @returns {{value: string} | Problem} */
+function readQuantity({ type, max, unit = '' }, typed, mayCount) {
   const [all, ending, isMoney] = [plain(typed), plain(unit), unit === 'đồng']
   const bare = all.endsWith(ending) ? all.slice(0, all.length - ending.length).trim() : all
   const text = isMoney ? bare.replace(/ *(đ|₫|dong|vn[dđ])$/, '') : bare
   const number = readNumber(text, type === 'count')
-  if (number === 'ambiguous') {
-    const meant = [text.replace(/[.,]/, ''), String(Number(text.replace(',', '.'))).replace('.', ',')]
+  if (number === 'ambiguous' || (mayCount && type === 'number' && twofold.test(text))) {
+    const meant = [
+      text.replace(/[.,]/, ''),
+      (mayCount ? clearly : String)(Number(text.replace(',', '.'))).replace('.', ','),
+    ]
     return { problem: 'Số nào đúng?', offers: meant }
   }
   if (number === 'places') return { problem: 'Chỉ ghi đến 4 chữ số sau dấu phẩy.' }
@@ -54,23 +60,23 @@ function readQuantity({ type, max, unit = '' }, typed) {
     return { problem: type === 'count' ? 'Hãy ghi một số nguyên, ví dụ 2.' : 'Hãy chỉ ghi số, ví dụ 0,5.' }
   if (max && number > max)
     return { problem: unit === 'ha' ? 'Hãy ghi theo ha: 3.600 m² là 0,36 ha.' : `Nhiều nhất là ${max}.` }
-  // The office would ask about 1.125, and reads 1.1250.
-  return { value: twofold.test(String(number)) ? number.toFixed(4) : String(number) }
+  return { value: clearly(number) }
 }
 
 /**
  * Returns a field's value as it travels, or what he has to correct.
  * @param {Field} field
  * @param {string} typed
+ * @param {boolean} mayCount A question of the commune doesn't say if it counts or measures, so 1,125 may be 1125.
  * @returns {{value: string} | Problem}
  */
-export function readValue(field, typed) {
+export function readValue(field, typed, mayCount = false) {
   const { type, required, max, casualty } = field
   const text = (type === 'text' ? typed.replace(/\s*\n\s*/g, ' ') : typed).normalize().trim()
   if (text === '' && !required) return { value: '' }
   if (text === '')
     return casualty ? { problem: 'Không có thì ghi 0.', offers: ['0'] } : { problem: 'Hãy điền mục này.' }
-  if (type === 'count' || type === 'number') return readQuantity(field, text)
+  if (type === 'count' || type === 'number') return readQuantity(field, text, mayCount)
   const excess = max ? Array.from(text).length - max : 0
   return excess > 0 ? { problem: `Dài quá ${excess} ký tự. Hãy viết ngắn lại.` } : { value: text }
 }
@@ -85,7 +91,8 @@ export function readAnswers({ definition, typed }) {
   // One who was missing may now be among the dead, so no count is true without the others.
   const isCounting = definition.fields.some(({ name, casualty }) => casualty && (typed[name] || '').trim())
   for (const field of definition.fields) {
-    const read = readValue(field.casualty && isCounting ? { ...field, required: true } : field, typed[field.name] || '')
+    const asked = field.casualty && isCounting ? { ...field, required: true } : field
+    const read = readValue(asked, typed[field.name] || '', Boolean(definition.hamlet))
     if ('problem' in read) problems.set(field.name, read)
     else if (read.value !== '') {
       answers.push({ name: field.name, label: field.label, value: read.value })

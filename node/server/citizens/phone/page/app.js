@@ -151,8 +151,10 @@ function foreignScreen(old, scanned, forms) {
   const settle = (/** @type {Slip | undefined} */ slip) => () => sender.settleScan(slip).then(send).then(draw)
   const count = forms.filter(({ heldAt }) => !heldAt).length
   const question = `Máy còn ${count} phiếu của ${old.hamlet}. Nếu đổi, phiếu chưa gửi sẽ thành phiếu của ${scanned.hamlet}.`
+  const hasAnswers = forms.some(({ heldAt, hamlet }) => hamlet && !heldAt)
   return [
     middle(h('h1', {}, `Mã QR này của ${scanned.hamlet}`), h('small', {}, scanned.office), h('p', {}, question)),
+    hasAnswers && note(`Riêng câu trả lời cho xã vẫn là của ${old.hamlet}.`, 'Mã của thôn khác không gửi được nó.'),
     h(
       'footer',
       {},
@@ -247,7 +249,7 @@ function homeScreen(slip, forms, saved, nowMs) {
     ...formRows(true),
     ...requests.map((request) => requestRow(request, nowMs, go)),
     slip.more
-      ? note(`Xã còn ${slip.more} tin cũ hơn chưa hiện ở đây.`, 'Hãy gọi hỏi xã.')
+      ? note(`Xã còn ${slip.more} tin khác chưa hiện ở đây.`, 'Hãy gọi hỏi xã.')
       : requests.length > 0 && h('hr'),
     ...formRows(false),
     row('list', 'Phiếu đã ghi', '', () => go({ screen: 'list' }), `${saved.length} ›`),

@@ -40,7 +40,11 @@ function control(field, value, set) {
   Object.assign(input, { name, id: `field-${name}`, value })
   input.oninput = () => set(input.value)
   if (type === 'count' || type === 'number') input.inputMode = type === 'count' ? 'numeric' : 'decimal'
-  if (type !== 'count' || unit === 'đồng') return h('label', { className: 'ask' }, title, input)
+  if (type !== 'count' || unit === 'đồng') {
+    const withUnit = () =>
+      h('span', { className: 'unit' }, withAttribute(input, 'aria-label', title), h('small', {}, unit))
+    return h('label', { className: 'ask' }, label, title === label ? input : withUnit())
+  }
   const step = (/** @type {string} */ sign, /** @type {number} */ by) => {
     const press = () => set((input.value = String(Math.max(0, (Number(input.value.replace(/\./g, '')) || 0) + by))))
     return withAttribute(button(sign, press), 'aria-label', `${by > 0 ? 'Thêm' : 'Bớt'}: ${label}`)

@@ -21,9 +21,10 @@ const fates = { late: 'Câu trả lời tới sau khi xã đã đóng câu hỏi
 
 /** @param {Form} form */
 export function stateOf(form) {
+  const refusal = form.hamlet ? `Tỉnh không nhận trả lời của ${form.hamlet}` : 'Tỉnh không nhận phiếu này'
   const state = {
     draft: '',
-    phone: form.refused ? 'Tỉnh không nhận phiếu này' : form.hamlet ? 'Trả lời xã' : kindOf(form),
+    phone: form.refused ? refusal : form.hamlet ? 'Trả lời xã' : kindOf(form),
     province: 'Đã lên tỉnh, xã chưa nhận',
     office: form.takenBack ? 'Xã đã nhận lại, không trả nữa' : 'Xã đã nhận',
     entered: 'Xã đã vào sổ',

@@ -56,10 +56,12 @@ export function requestRow({ definition, last }, nowMs, go) {
  * @param {Definition} request
  * @param {number | undefined} nowMs
  */
-export function askingOf(slip, { id, text, asked_ms: askedMs, due_ms: dueMs }, nowMs) {
+export function askingOf(slip, { id, hamlet, text, asked_ms: askedMs, due_ms: dueMs }, nowMs) {
   const about = [slip.office, askedMs && momentOf(askedMs, nowMs), dueMs && `hạn ${momentOf(dueMs, nowMs)}`]
   return [
-    !isOpen(slip, id) && note('Xã có thể đã đóng câu hỏi này.', 'Vẫn gửi được, và xã vẫn giữ câu trả lời.'),
+    hamlet && hamlet !== slip.hamlet_code
+      ? note(`Câu trả lời này là của ${hamlet}.`, 'Nếu tỉnh không nhận, hãy quét mã của thôn đó hoặc gọi đọc cho xã.')
+      : !isOpen(slip, id) && note('Xã có thể đã đóng câu hỏi này.', 'Vẫn gửi được, và xã vẫn giữ câu trả lời.'),
     h('p', {}, h('small', {}, about.filter(Boolean).join(' · '))),
     h('p', { className: 'words' }, text),
   ]

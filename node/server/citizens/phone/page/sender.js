@@ -123,7 +123,7 @@ export class Sender {
     const unasked = forms.filter((form) => (!form.heldAt || (form.name && mayChange(form))) && !this.done.has(form.id))
     if (unasked.length > 0) return this.askStates(slip, unasked)
     if (!this.done.has('slip')) return this.renew(slip)
-    const opening = opened.find(({ form }) => !this.done.has(form))
+    const opening = opened.find(({ form, sentAt }) => !this.done.has(form) && sentAt !== (slip.newsMs || 0))
     if (opening) return this.sendOpening(slip, opening)
     for (const { id } of forms) {
       const [photo] = this.wanted.get(id) || []
@@ -201,21 +201,28 @@ export class Sender {
     return true
   }
 
-  /** A refused one is tried again while its request is open. @param {Slip} slip @param {Opening} opening */
-  async sendOpening(slip, { form, hamlet, atMs }) {
-    let isOwed = false
+  /**
+   * It is sent twice, the second time once the office has been heard from, since a restore may have lost it before the
+   * office got it. A refused one is tried again while its request is open.
+   * @param {Slip} slip
+   * @param {Opening} opening
+   */
+  async sendOpening(slip, opening) {
+    const { form, hamlet, atMs, sentAt } = opening
+    const isOurs = hamlet === slip.hamlet_code
+    /** @type {Opening[]} */
+    let kept = isOurs && sentAt === undefined ? [{ ...opening, sentAt: slip.newsMs || 0 }] : []
     try {
-      if (hamlet === slip.hamlet_code) await this.call(slip.key, `openings/${form}?at=${atMs}`, { method: 'PUT' })
+      if (isOurs) await this.call(slip.key, `openings/${form}?at=${atMs}`, { method: 'PUT' })
     } catch (error) {
       ownRefusal(error)
-      isOwed = isOpen(slip, form)
+      this.done.add(form)
+      kept = isOpen(slip, form) ? [opening] : []
     }
-    if (isOwed) this.done.add(form)
-    else
-      await this.store.run(async (t) => {
-        const { opened = [] } = await t.settings()
-        await t.set({ opened: opened.filter((one) => one.form !== form || one.hamlet !== hamlet) })
-      })
+    await this.store.run(async (t) => {
+      const { opened = [] } = await t.settings()
+      await t.set({ opened: [...opened.filter((one) => one.form !== form || one.hamlet !== hamlet), ...kept] })
+    })
     return true
   }
 

@@ -23,7 +23,8 @@
  * @typedef {{commune: string, office: string, hamlet_code: string, hamlet: string, phone: string}} Hamlet
  * @typedef {{questions?: Definition[], more?: number, newsMs?: number}} News The open requests, as of `newsMs`.
  * @typedef {Hamlet & News & {key: string, etag: string, forms: Definition[]}} Slip
- * @typedef {{form: string, hamlet: string, atMs: number}} Opening By the province's clock, or 0 if that is unknown.
+ * @typedef {{form: string, hamlet: string, atMs: number, sentAt?: number}} Opening `atMs` is by the province's clock,
+ *   or 0 if that is unknown. `sentAt` is the slip's `newsMs` when the province first took it.
  * @typedef {{sha256: string, size: number}} Photo
  * @typedef {{sha256: string, bytes: ArrayBuffer}} Picture
  * @typedef {{name: string, label: string, value: string}} Answer
@@ -71,7 +72,7 @@
  * @property {string | undefined} [scanned] The key of a slip that hasn't replaced the present one yet.
  * @property {boolean} [welcomed] He has been shown how to get the icon.
  * @property {Clocks} [clocks] When the province has last told the time.
- * @property {Opening[]} [opened] Those that the province hasn't been told of.
+ * @property {Opening[]} [opened] Those that the office may lack.
  * @property {number} [askedTo] The order of the old form that was asked about last.
  */
 

@@ -5,7 +5,7 @@ import { useApi, useWrite } from '../../../base/api/queries'
 import { useKeptDraft } from '../../../base/drafts/useKeptDraft'
 import { dotted } from '../../../base/format/text'
 import { useWords } from '../../../base/i18n'
-import { readNumber, typedNumber } from '../../../base/schema/numbers'
+import { readNumber } from '../../../base/schema/numbers'
 import { FormDialog } from '../../../base/ui/Form'
 import { TextField } from '../../../base/ui/TextField'
 import { hamletQuestionsCalls, type Grid, type Question, type Row } from './calls'
@@ -18,12 +18,26 @@ import { useGridWords } from './words'
 export const answerDraft = ({ request }: Grid, { hamlet }: Row) =>
   `hamlet-answer.${request.id}.${request.hamlets.indexOf(hamlet)}`
 
+const fieldOf = ({ unit = '' }: Question) => ({ type: unit === 'đồng' ? 'money' : 'decimal', unit }) as const
+
+/** A fourth decimal keeps three from being taken for thousands. */
+const withFourth = (n: number, point: string) =>
+  String(n)
+    .replace(/\.\d{3}$/, '$&0')
+    .replace('.', point)
+
+/** Returns the two readings of a number such as 1,125, since a question may count animals or measure land. */
+function readingsOf(q: Question, typed: string) {
+  const [, before, after] = /^\D*([1-9]\d{0,2})[.,](\d{3})(?![\d.,])/.exec(typed.normalize('NFKC')) ?? []
+  if (after === undefined || fieldOf(q).type === 'money') return undefined
+  return { whole: `${before}${after}`, fraction: withFourth(Number(`${before}.${after}`), ',') }
+}
+
 /** Returns what was typed as it is stored, or null for a number that can't be read. */
-function toStored({ kind, unit = '' }: Question, typed: string): string | null {
-  if (kind !== 'number' || typed.trim() === '') return typed
-  const n = readNumber({ type: 'decimal', unit }, typed)
-  // A fourth decimal keeps three from being taken for thousands.
-  return typeof n === 'number' && n >= 0 ? String(n).replace(/\.\d{3}$/, '$&0') : null
+function toStored(q: Question, typed: string): string | null {
+  if (q.kind !== 'number' || typed.trim() === '') return typed
+  const n = readNumber(fieldOf(q), typed)
+  return typeof n === 'number' && n >= 0 && !readingsOf(q, typed) ? withFourth(n, '.') : null
 }
 
 export function AnswerDialog({ grid, row, close }: { grid: Grid; row: Row; close: () => void }) {
@@ -34,9 +48,7 @@ export function AnswerDialog({ grid, row, close }: { grid: Grid; row: Row; close
   // What she has seen stays as it was when she began, so that an answer that arrives meanwhile isn't replaced.
   const [form, setForm, draft] = useKeptDraft(
     {
-      typed: row.cells.map(({ number, value = '' }) =>
-        number === undefined ? value : typedNumber({ type: 'decimal' }, number),
-      ),
+      typed: row.cells.map(({ number, value = '' }) => (number === undefined ? value : withFourth(number, ','))),
       seen: [...row.answers, ...row.replaced].map((answer) => answer.id),
     },
     { name: answerDraft(grid, row), title: dotted(t('hamletQuestions.title'), row.name) },
@@ -92,6 +104,8 @@ export function AnswerDialog({ grid, row, close }: { grid: Grid; row: Row; close
           0,
           row.cells.findIndex((cell) => cell.differs),
         )
+        const readings = readingsOf(q, form.typed[i] ?? '')
+        const problem = readings ? t('hamletGrid.whichNumber', readings) : t('hamletGrid.badNumber')
         const field = { label: words.heading(q), 'data-autofocus': i === first || undefined }
         return q.kind === 'yesno' ? (
           <NativeSelect
@@ -110,7 +124,7 @@ export function AnswerDialog({ grid, row, close }: { grid: Grid; row: Row; close
             {...field}
             maxLength={200}
             inputMode={q.kind === 'number' ? 'decimal' : 'text'}
-            error={tried && stored[i] === null && t('hamletGrid.badNumber')}
+            error={tried && stored[i] === null && problem}
             typed={form.typed[i] ?? ''}
             onType={(text) => type(i, text)}
           />

@@ -2,6 +2,7 @@ import { fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { nodeState, schema as usualSchema } from '../../../testkit/pack'
 import { draw, fakeApi } from '../../../testkit/render'
+import { AnswerDialog } from './AnswerDialog'
 import { AskDialog } from './AskDialog'
 import type { Answer, Grid, hamletQuestionsCalls, Row } from './calls'
 import { GridPage } from './GridPage'
@@ -105,6 +106,8 @@ it('settles only the answers that she saw when she began, and refuses a number t
   await press('Lưu')
   await within(screen.getByRole('dialog')).findAllByText(/Hãy ghi một số/)
   type('Trâu chết (con)', '1,125 con')
+  await within(screen.getByRole('dialog')).findAllByText(/1125 hay 1,1250/)
+  type('Trâu chết (con)', '1,1250 con')
   await waitFor(async () => {
     await press('Lưu')
     expect(api.answerForHamlet).toHaveBeenCalled()
@@ -114,6 +117,21 @@ it('settles only the answers that she saw when she began, and refuses a number t
     values: { 1: '1.1250', 2: '' },
     seen: ['a', 'b'],
   })
+})
+
+it.each([
+  ['ha', 1.125, '1.1250'],
+  ['đồng', 500_000, '500000'],
+  ['đồng', 2_500_000_000, '2500000000'],
+])('saves again unchanged a number of %s that a phone has sent: %d', async (unit, number, value) => {
+  const api = newApi()
+  const request = { ...grid.request, questions: [{ key: '1', label: 'Thiệt hại', kind: 'number' as const, unit }] }
+  const answered = row('Hạ', { cells: [{ value, number }], answers: [answer('a', value)] })
+  await draw(<AnswerDialog grid={{ ...grid, request }} row={answered} close={() => {}} />, { api })
+  await press('Lưu')
+  await waitFor(() =>
+    expect(api.answerForHamlet).toHaveBeenCalledWith('q', { hamlet: 'Hạ', values: { 1: value }, seen: ['a'] }),
+  )
 })
 
 it('asks all hamlets that still exist, and needs a deadline only for questions', async () => {

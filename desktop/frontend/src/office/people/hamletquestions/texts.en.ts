@@ -45,7 +45,7 @@ export default {
     differs: 'Differing',
     obstacle: {
       no_phones: "Can't be sent to a phone",
-      old_province: 'The province needs an update to send it to phones',
+      unconfirmed: "The province hasn't said that phones can get it",
       no_slip: 'The hamlet has no slip',
       not_sent: 'Not at the province yet',
       not_shown: 'No longer shown on the phone; ask again',
@@ -70,6 +70,7 @@ export default {
     blank: 'Not known',
     zero: "Write 0 for none. Leave it empty if it isn't known.",
     badNumber: "Write a number that isn't negative, such as 1200 or 2.5.",
+    whichNumber: 'Which is meant? Write {{whole}} or {{fraction}}.',
     copy: 'Copy for Zalo',
     copied: 'Copied. Paste it into Zalo.',
     notCopied: "The browser didn't allow copying.",

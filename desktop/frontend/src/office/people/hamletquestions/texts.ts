@@ -39,7 +39,7 @@ export const hamletQuestionsTexts = defineTexts({
     differs: 'Khác nhau',
     obstacle: {
       no_phones: 'Không gửi được tới điện thoại',
-      old_province: 'Tỉnh cần cập nhật mới gửi được tới điện thoại',
+      unconfirmed: 'Tỉnh chưa báo đã đưa lên điện thoại',
       no_slip: 'Thôn chưa có mã QR',
       not_sent: 'Chưa tới tỉnh',
       not_shown: 'Điện thoại không còn hiện, hãy hỏi lại',
@@ -60,6 +60,7 @@ export const hamletQuestionsTexts = defineTexts({
     blank: 'Chưa rõ',
     zero: 'Không có thì ghi 0. Chưa rõ thì để trống.',
     badNumber: 'Hãy ghi một số không âm, ví dụ 1200 hoặc 2,5.',
+    whichNumber: 'Số nào đúng? Hãy ghi rõ {{whole}} hay {{fraction}}.',
     copy: 'Chép cho Zalo',
     copied: 'Đã chép. Hãy dán vào Zalo.',
     notCopied: 'Trình duyệt không cho chép.',

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { readAnswers } from '../../../../../../node/server/citizens/phone/page/answers.js'
 import { momentOf } from '../../../../../../node/server/citizens/phone/page/days.js'
 import { Draft } from '../../../../../../node/server/citizens/phone/page/store.js'
 import { cattle, dayMs, openPhone } from './fixture'
@@ -34,7 +35,7 @@ it('sends only the last of several corrections that were made without a signal',
   province.link = () => 'request lost'
   const second = await answer('2', first)
   await send()
-  const last = await answer('1,125', await answer('3', second))
+  const last = await answer('1,1250', await answer('3', second))
   province.link = () => undefined
   await send()
   expect([[...province.forms.keys()], standing()]).toEqual([[first, last], ['1.1250']])
@@ -74,6 +75,28 @@ it('sends an answer again to a restored province, until the office holds it', as
   province.forms.clear()
   await send()
   expect([standing(), await states()]).toEqual([[], ['Gia súc chết rét: office']])
+})
+
+it('sends an opening once more when the office has been heard from, in case a restore has lost it', async () => {
+  const { send, province, store } = await askedPhone()
+  await store.run((t) => t.noteOpened({ form: cattle.id, hamlet: 'A', atMs: 5 }))
+  await send()
+  await send()
+  expect(province.openings.splice(0)).toEqual(['A question:1?at=5'])
+  for (let look = 0; look < 2; look++) {
+    province.newsMs += 60_000
+    await send()
+  }
+  expect(province.openings).toEqual(['A question:1?at=5'])
+})
+
+it.each([
+  ['1,125', ['1125', '1,1250']],
+  ['1.125', ['1125', '1,1250']],
+  ['1.500', ['1500', '1,5']],
+])('asks what %s means, since a question may count animals', (typed, offers) => {
+  const { problems } = readAnswers({ definition: { ...cattle, hamlet: 'A' }, typed: { 1: typed }, photos: [] })
+  expect(problems.get('1')?.offers).toEqual(offers)
 })
 
 it('loses no request, opening or answer at a member of 1.3.0, and takes no news from it', async () => {

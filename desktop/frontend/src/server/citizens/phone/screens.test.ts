@@ -80,7 +80,7 @@ it('shows the requests below the danger and as text, and takes answers and corre
   onTestFinished(() => now.mockRestore())
   await openPage(phone)
   await screen.findByText('Tin của xã tới 8:40 hôm qua')
-  screen.getByText('Xã còn 2 tin cũ hơn chưa hiện ở đây.')
+  screen.getByText('Xã còn 2 tin khác chưa hiện ở đây.')
   expect(rows().slice(0, 4)).toEqual([
     'Báo nguy hiểm›',
     'Gia súc chết rétTrả lời trước 17:00 hôm nay›',
@@ -134,4 +134,25 @@ it('keeps the draft of a closed question, and tells what became of an answer', a
   await screen.findByText('1 phiếu chưa gửi.')
   await send()
   expect([...province.forms.values()].map(({ body }) => body.name)).toEqual(['Muộn', 'Dở'])
+})
+
+it("shows an answer that stays behind after a change to another hamlet's slip, and whose it is", async () => {
+  const phone = await openPhone()
+  const { send, province, store, newId, finish, scan, sender } = phone
+  const draft = new Draft(store, newId, { ...cattle, hamlet: 'A' })
+  draft.content.typed['1'] = '4'
+  await finish(draft)
+  province.slips = { first: 'withdrawn', other: 'B' }
+  province.questions = [cattle]
+  await scan('other')
+  await send()
+  await sender.settleScan(sender.foreign)
+  province.refuse('forms', 400, 'invalid')
+  await send()
+  await openPage(phone)
+  await screen.findByText(/Có phiếu tỉnh không nhận/)
+  await press(/^Phiếu đã ghi/)
+  await press(/Tỉnh không nhận trả lời của A/)
+  await screen.findByText('Câu trả lời này là của A.')
+  expect(screen.getByLabelText<HTMLInputElement>('Trâu chết (con)').value).toBe('4')
 })
