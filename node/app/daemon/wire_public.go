@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
 	"github.com/vungxa/vungxa/node/office/dossiers/slips/slipcode"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/office/people/hamletquestions"
 	"github.com/vungxa/vungxa/node/server/citizens"
 	"github.com/vungxa/vungxa/node/server/citizens/lookup"
 	"github.com/vungxa/vungxa/node/server/citizens/opendata"
@@ -50,6 +51,10 @@ func (d *Daemon) phoneSite(finder *lookup.Finder) phone.Site {
 		Office: finder.OfficeOf, News: finder.NewsOf, Now: d.opts.Now, Log: d.opts.Log,
 		Practice: d.self.Config.IsPractice(),
 	}
+}
+
+func (d *Daemon) newQuestionIntake() *hamletquestions.Intake {
+	return &hamletquestions.Intake{Forms: &hamletforms.Intake{Env: d.env(), SaveIn: d.SaveIn}}
 }
 
 func (d *Daemon) newFormAcknowledger() *hamletforms.Acknowledger {

@@ -29,9 +29,11 @@ collections:
       - {id: 11, name: DaThuHoi, label: {vi: Đã thu hồi, en: Withdrawn}, type: bool, policy: max}
       # Each item has the first halves of the IDs of some answers that a closing machine had.
       - {id: 12, name: DaBiet, label: {vi: Đã biết lúc đóng, en: Known at the closing}, type: list, kind: set, max: 256}
+      - {id: 20, name: HienLuc, label: {vi: Tỉnh đưa lên lúc, en: Shown by the province}, type: datetime, policy: min,
+         from: province}
     sections:
       - label: {vi: Hỏi các thôn, en: Request}
-        fields: [TieuDe, NoiDung, Han, CacThon, CauHoi, LoiHoi, HoiLuc, CanBo, BaoCao, DaDong, DaThuHoi, DaBiet]
+        fields: [TieuDe, NoiDung, Han, CacThon, CauHoi, LoiHoi, HoiLuc, CanBo, BaoCao, DaDong, DaThuHoi, DaBiet, HienLuc]
 
   # The key is "REQUEST/HAMLET".
   - id: hamlet_openings

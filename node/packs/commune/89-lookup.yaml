@@ -14,11 +14,9 @@ collections:
       - {id: 2, name: DaNhan, label: {vi: Xã đã nhận, en: Learned}, type: text, max: 200, from: office, policy: lww}
       - {id: 3, name: DienThoaiThon, label: {vi: Nhận phiếu từ điện thoại của thôn, en: Takes forms from hamlets' phones},
          type: bool, policy: lww}
-      - {id: 4, name: HoiThon, label: {vi: Đưa câu hỏi tới điện thoại, en: Shows questions to phones}, type: bool,
-         policy: lww}
     sections:
       - label: {vi: Địa chỉ, en: Address}
-        fields: [DiaChi, DaNhan, DienThoaiThon, HoiThon]
+        fields: [DiaChi, DaNhan, DienThoaiThon]
 
   # The key of a record is the code, of which only a hash is stored.
   - id: lookup_codes

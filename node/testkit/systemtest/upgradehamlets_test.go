@@ -50,7 +50,7 @@ func upgradeHamlets(t *testing.T) {
 		})
 	}
 	eventually(t, "the old province's receipt", u.laptop.settled)
-	row(u.laptop, func(r hamletquestions.HamletRow) bool { return r.Obstacle == "old_province" })
+	row(u.laptop, func(r hamletquestions.HamletRow) bool { return r.Obstacle == "unconfirmed" })
 	phone.reaches("the old province", first, nil)
 
 	u.install(thisRelease, "member")

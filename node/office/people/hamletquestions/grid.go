@@ -35,7 +35,7 @@ type HamletRow struct {
 
 	// Only the page's own route fills these in. An obstacle says why the phone of a silent hamlet can't have the request.
 	Telephone string `json:"telephone,omitempty"`
-	Obstacle  string `json:"obstacle,omitempty" enum:"no_phones,old_province,no_slip,not_sent,not_shown"`
+	Obstacle  string `json:"obstacle,omitempty" enum:"no_phones,no_slip,not_sent,unconfirmed,not_shown"`
 }
 
 // HamletCell is a hamlet's answer to one question.

@@ -2,12 +2,16 @@ package hamletquestions
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"slices"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/base/loop"
 	"github.com/vungxa/vungxa/node/base/places/succession"
 	"github.com/vungxa/vungxa/node/feature/downlink"
+	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
@@ -21,6 +25,9 @@ const FormPrefix = "question:"
 
 // A slip's reply has at most so many requests, and so many bytes of them before it is compressed.
 const mostOffers, mostOfferBytes = 30, 32 << 10
+
+// term is how long phones get a request that nobody closes, after its deadline or else after they first could.
+const term = 14 * day
 
 // Intake is all that a hamlet's phone can do with requests at a province. It returns nothing of any answer.
 type Intake struct {
@@ -54,9 +61,10 @@ func offerOf(r HamletRequest) Offer {
 
 // openRequest is what a province keeps at hand of each open request, so that a slip reads only its own.
 type openRequest struct {
-	Scope   crdt.Scope
-	Hamlets []string
-	AskedMS int64
+	Scope                   crdt.Scope
+	Hamlets                 []string
+	Questions               int
+	AskedMS, ShownMS, DueMS int64
 }
 
 func (in *Intake) openRequests() (map[crdt.RecordID]openRequest, error) {
@@ -68,12 +76,35 @@ func (in *Intake) openRequests() (map[crdt.RecordID]openRequest, error) {
 		}
 		return candidates.EachPlaced(Collection, func(record engine.Placed) error {
 			if r := requestOf(record); !record.Forged && r.isOffered() {
-				add(record.ID, openRequest{record.Scope, r.Hamlets, r.AskedMS})
+				add(record.ID, openRequest{record.Scope, r.Hamlets, len(r.Questions), r.AskedMS, r.shownMS, r.DueMS})
 			}
 			return nil
 		})
 	}
 	return derived.Table(derived.Of(records), "open requests to hamlets", []string{Collection}, read)
+}
+
+// Part returns what the feature adds to a province.
+func (in *Intake) Part() part.Part {
+	return part.Part{Name: "hamletquestions.intake", Loops: []loop.Loop{{
+		Name: "hamletquestions.shown", Run: in.NoteShown, Watch: []string{Collection}, Every: time.Minute, LeaderOnly: true,
+	}}}
+}
+
+// NoteShown tells the offices which requests phones can get. A sync receipt wouldn't do, because a province of 1.3.0
+// signs one for requests that it shows to nobody.
+func (in *Intake) NoteShown(ctx context.Context) error {
+	open, err := in.openRequests()
+	out := downlink.NewOutbox(requests, program)
+	for id, r := range open {
+		if r.ShownMS == 0 {
+			out.Add(r.Scope, requests.Update(id, requests.Shown.Set(in.Forms.Now().UnixMilli())))
+		}
+	}
+	if err != nil || out.Empty() {
+		return err
+	}
+	return out.Send(ctx, in.Forms.SaveIn)
 }
 
 // isOffered reports whether phones get the request. One without a title has been erased.
@@ -83,21 +114,26 @@ func (in *Intake) mergers(from hamletforms.Sender) *succession.Map {
 	return in.Forms.Pack().Successors.HamletsIn(downlink.CommuneOf(from.Scope))
 }
 
-// Offered returns the open requests of a slip's hamlet, the newest first, and the number of those that didn't fit.
+// Offered returns the open requests of a slip's hamlet, and the number of those that didn't fit. Questions come
+// before notices, and the newest first. An office's wrong clock can neither put one in front nor end it early.
 func (in *Intake) Offered(from hamletforms.Sender) (offers []Offer, more int, err error) {
 	open, err := in.openRequests()
 	if err != nil {
 		return nil, 0, err
 	}
 	var ids []crdt.RecordID
-	mergers := in.mergers(from)
+	mergers, nowMS := in.mergers(from), in.Forms.Now().UnixMilli()
+	since := func(r openRequest) int64 { return cmp.Or(r.ShownMS, nowMS) }
 	for id, r := range open {
-		if r.Scope == from.Scope && (HamletRequest{Hamlets: r.Hamlets}).hamletFor(mergers, from.Hamlet) != "" {
+		if r.Scope == from.Scope && nowMS-max(since(r), r.AskedMS, r.DueMS) < term.Milliseconds() &&
+			(HamletRequest{Hamlets: r.Hamlets}).hamletFor(mergers, from.Hamlet) != "" {
 			ids = append(ids, id)
 		}
 	}
 	slices.SortFunc(ids, func(a, b crdt.RecordID) int {
-		return cmp.Or(cmp.Compare(open[b].AskedMS, open[a].AskedMS), slices.Compare(a[:], b[:]))
+		x, y := open[a], open[b]
+		return cmp.Or(cmp.Compare(min(y.Questions, 1), min(x.Questions, 1)), cmp.Compare(since(y), since(x)),
+			cmp.Compare(y.AskedMS, x.AskedMS), slices.Compare(a[:], b[:]))
 	})
 	offers, size := []Offer{}, 0
 	for i, id := range ids {

@@ -293,14 +293,18 @@ func TestTheGridSaysWhyAPhoneCannotHaveARequest(t *testing.T) {
 			t.Errorf("the obstacle is %q, want %q", got, obstacle)
 		}
 	}
-	publish := func(values ...fields.Value) {
-		w.atProvince(slipcode.Addresses.Collection, slipcode.Addresses.Put(slipcode.AddressKey, values...))
+	province := Intake{&hamletforms.Intake{
+		Env: part.Env{Unfiltered: w.province.Engine, Now: w.Now}, SaveIn: w.province.SaveIn,
+	}}
+	show := func() {
+		w.syncAll()
+		testkit.Check(t, province.NoteShown(t.Context()))
 		w.syncAll()
 	}
 	want(noPhones)
-	publish(slipcode.Addresses.Address.Set("https://thon.example.org"), slipcode.Addresses.Phones.Set(true))
-	want(oldProvince)
-	publish(slipcode.Addresses.Questions.Set(true))
+	w.atProvince(slipcode.Addresses.Collection, slipcode.Addresses.Put(slipcode.AddressKey,
+		slipcode.Addresses.Address.Set("https://thon.example.org"), slipcode.Addresses.Phones.Set(true)))
+	show()
 	want(noSlip)
 	testkit.Must(w.box.node.Save(t.Context(), engine.Save{
 		Officer: "Hoa", Keeper: "hamletforms", Class: crdt.ClassRecords, Changes: []engine.Change{{
@@ -314,12 +318,14 @@ func TestTheGridSaysWhyAPhoneCannotHaveARequest(t *testing.T) {
 	w.Sync(w.box.node, w.laptop.node)
 	want(notSent)
 	w.syncAll()
+	want(unconfirmed) // The province has gone back to a program that only stores the request.
+	show()
 	want("")
 	for range mostOffers {
 		w.Advance(time.Minute)
 		testkit.Must(w.box.Ask(t.Context(), "Hoa", w.request()))
 	}
-	w.syncAll()
+	show()
 	want(notShown)
 }
 

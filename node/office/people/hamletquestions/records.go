@@ -47,7 +47,8 @@ var requests = fields.Declare[struct {
 	Report    fields.Text   `field:"BaoCao"`
 	Closed    fields.Flag   `field:"DaDong"` // false from the start, so that the index lists the open ones
 	Withdrawn fields.Flag   `field:"DaThuHoi"`
-	Known     fields.List   `field:"DaBiet"` // of [knownItems]
+	Known     fields.List   `field:"DaBiet"`  // of [knownItems]
+	Shown     fields.Number `field:"HienLuc"` // The province writes it.
 }](Collection, keeper)
 
 var openings = fields.Declare[struct {
@@ -113,7 +114,8 @@ type HamletRequest struct {
 	Closed    bool             `json:"closed" doc:"A withdrawn request is closed too."`
 	Withdrawn bool             `json:"withdrawn"`
 
-	known []string // the short IDs of the answers that a closing machine had
+	known   []string // the short IDs of the answers that a closing machine had
+	shownMS int64    // since when the province shows it, by its own clock
 }
 
 // requestOf leaves out a question that can't be read, which this program never writes.
@@ -124,7 +126,7 @@ func requestOf(record engine.Placed) HamletRequest {
 		Hamlets:   strings.FieldsFunc(requests.Hamlets.Get(v), func(r rune) bool { return r == '\n' }),
 		Questions: []HamletQuestion{}, AskedMS: requests.Asked.Get(v), Officer: requests.Officer.Get(v),
 		Report: requests.Report.Get(v), Closed: requests.Closed.Get(v), Withdrawn: requests.Withdrawn.Get(v),
-		known: unpackIDs(requests.Known.Get(v)),
+		known: unpackIDs(requests.Known.Get(v)), shownMS: requests.Shown.Get(v),
 	}
 	labels := requests.Labels.Get(v)
 	for i, item := range requests.Questions.Get(v) {

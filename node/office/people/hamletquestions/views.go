@@ -23,10 +23,10 @@ import (
 // Why a hamlet's phone can't have a request.
 const (
 	noPhones    = "no_phones" // There is no province, or it serves no phones.
-	oldProvince = "old_province"
 	noSlip      = "no_slip"
-	notSent     = "not_sent"  // The province lacks the request, or the hamlet's slip.
-	notShown    = "not_shown" // Newer requests have crowded it out, or its words are erased.
+	notSent     = "not_sent"    // The province lacks the request, or the hamlet's slip.
+	unconfirmed = "unconfirmed" // It has the request, and hasn't said that it shows it. 1.3.0 never does.
+	notShown    = "not_shown"   // Its term is over, others have crowded it out, or its words are erased.
 )
 
 const telephone fields.Text = "SoDienThoai" // in the register of hamlets
@@ -83,12 +83,6 @@ func (s *Service) obstacles(ctx context.Context, r HamletRequest) (func(hamlet s
 	if err != nil {
 		return nil, err
 	}
-	serving, err := slipcode.Addresses.Where(s.Unfiltered, func(a engine.Placed) bool {
-		return slipcode.Addresses.Questions.Get(a.Values)
-	})
-	if err != nil {
-		return nil, err
-	}
 	id, err := crdt.ParseRecordID(r.ID)
 	if err != nil {
 		return nil, err
@@ -105,14 +99,14 @@ func (s *Service) obstacles(ctx context.Context, r HamletRequest) (func(hamlet s
 		switch atProvince, hasSlip := works[hamlet]; {
 		case !slips.PhonesOn:
 			return noPhones, nil
-		case len(serving) == 0:
-			return oldProvince, nil
 		case !hasSlip:
 			return noSlip, nil
 		case r.Closed:
 			return "", nil
-		case !atProvince || stored.Tick < node.Province:
+		case !atProvince || r.shownMS == 0 && stored.Tick < node.Province:
 			return notSent, nil
+		case r.shownMS == 0:
+			return unconfirmed, nil
 		}
 		offers, _, err := phones.Offered(hamletforms.Sender{Scope: s.Scope, Hamlet: hamlet})
 		if slices.ContainsFunc(offers, func(o Offer) bool { return o.ID == FormPrefix+r.ID }) {

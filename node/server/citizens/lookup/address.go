@@ -168,10 +168,9 @@ func (p *Province) Publish(ctx context.Context) error {
 	}
 	own, out := records[p.Scope].Values, downlink.NewOutbox(addresses, "")
 	for _, commune := range communes {
-		scope, phones := downlink.ScopeOf(commune.Code), addresses.Phones.Get(own)
-		if its := records[scope].Values; !agree(its, own) || addresses.Questions.Get(its) != phones {
-			out.Add(scope, addresses.Put(slipcode.AddressKey, addresses.Address.Set(addresses.Address.Get(own)),
-				addresses.Phones.Set(phones), addresses.Questions.Set(phones)))
+		if scope := downlink.ScopeOf(commune.Code); !agree(records[scope].Values, own) {
+			out.Add(scope, addresses.Put(slipcode.AddressKey,
+				addresses.Address.Set(addresses.Address.Get(own)), addresses.Phones.Set(addresses.Phones.Get(own))))
 		}
 	}
 	if out.Empty() {

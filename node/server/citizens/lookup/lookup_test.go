@@ -170,9 +170,6 @@ func TestOfficesLearnWhetherPhonesAreServed(t *testing.T) {
 		if got := Must(slipcode.PhoneAddress(s.box)); got != printed || served != on || Must(s.province.Status()).Phones != on {
 			t.Errorf("%s: the office prints %q, and the province serves phones: %t", when, got, served)
 		}
-		if shows := addresses.Questions.Get(Must(addresses.List(s.box))[0].Values); shows != on {
-			t.Errorf("%s: the office believes that phones get its questions: %t", when, shows)
-		}
 	}
 	want("by default", false, "")
 	Check(t, s.province.SetPhones(t.Context(), "admin", true))

@@ -282,6 +282,36 @@ func TestSlipCountsTheRequestsThatItHasNoRoomFor(t *testing.T) {
 	}
 }
 
+func TestNoticesYieldToQuestionsAndLeaveByTheProvincesClock(t *testing.T) {
+	const day = 24 * time.Hour
+	p := newAskingProvince(t)
+	question := p.put(ownHamlet, object{"Han": p.Now().Add(10 * day).UnixMilli()})
+	notify := func(officeClock time.Duration) string {
+		p.Advance(time.Minute)
+		change := p.cattle(ownHamlet, object{"HoiLuc": p.Now().Add(officeClock).UnixMilli()})
+		for _, name := range []string{"Han", "CauHoi", "LoiHoi"} {
+			delete(change.Values, name)
+		}
+		id := p.saveAt(p.box, change)
+		forms := &hamletforms.Intake{Env: part.Env{Unfiltered: p.hub.Engine, Now: p.Now}, SaveIn: p.hub.SaveIn}
+		testkit.Check(t, (&hamletquestions.Intake{Forms: forms}).NoteShown(t.Context()))
+		return id
+	}
+	for range 30 {
+		notify(0)
+	}
+	frost := notify(-365 * day)
+	if got := p.slipOf(goodSlip); got.Questions[0].ID != "question:"+question ||
+		got.Questions[1].ID != "question:"+frost || got.More != 2 {
+		t.Errorf("the slip begins with %+v, and lacks %d", got.Questions[:2], got.More)
+	}
+	p.Advance(15 * day)
+	p.wantRequests(goodSlip, question)
+	p.Advance(10 * day)
+	p.wantRequests(goodSlip)
+	p.want("an answer after that", p.send(1, counted(question, ownHamlet, "7")), accepted)
+}
+
 func TestLookThatFindsNoNewsIsDatedAndCostsNoMoreThanBefore(t *testing.T) {
 	p := newAskingProvince(t)
 	p.put(ownHamlet, nil)

@@ -31,7 +31,6 @@ var Addresses = fields.Declare[struct {
 	Address   fields.Text `field:"DiaChi"`        // empty once the province has ended look-ups
 	Confirmed fields.Text `field:"DaNhan"`        // the address that the office now prints
 	Phones    fields.Flag `field:"DienThoaiThon"` // whether the public side takes forms from hamlets' phones
-	Questions fields.Flag `field:"HoiThon"`       // whether it shows them the commune's questions, which 1.3.0 doesn't
 }](AddressCollection, Keeper)
 
 // AddressKey names the one record of [Addresses] in each scope.
