@@ -37,7 +37,7 @@ func (d *Daemon) backlogsPart() part.Part {
 		},
 		Office: func() (queues.Office, bool, error) {
 			isMain := d.self.Claims.Role == identity.RoleBox && d.revocation.RevokedAtMS() == 0
-			if !isMain || env.Clock.Doubted() {
+			if !isMain || d.provinceName() == "" || env.Clock.Doubted() {
 				return queues.Office{}, false, nil
 			}
 			all, err := d.daysOff()

@@ -405,8 +405,8 @@ var All = append([]Trouble{
 		Text: text("số việc được xóa khác thường", "the number of deletions is unusual"), Advice: mayHaveReason},
 	{Code: BacklogsUnreported, Gravity: Advisory, Mender: Province, Topic: OfProgram,
 		Text: text("xã chưa báo được việc tồn đọng", "the office doesn't report its backlogs"),
-		Advice: text("Máy chính chạy phiên bản cũ, nên tỉnh chỉ thấy một phần việc đang chờ ở xã. Hãy cập nhật máy đó.",
-			"Its main machine runs an older release, so the province sees only a part of what waits there. Update it.")},
+		Advice: text("Tỉnh chỉ thấy một phần việc đang chờ ở xã. Hãy cập nhật máy chính, hoặc kiểm tra nếu máy đã cập nhật.",
+			"The province sees only a part of what waits there. Update its main machine, or check it if it is up to date.")},
 	{Code: Allowance, Gravity: Advisory, Mender: Administrator, Topic: OfProgram,
 		Text: text("tệp chờ vì hạn mức dữ liệu", "files wait because of the data allowance"),
 		Advice: text("Xã đã dùng gần hết hạn mức dữ liệu di động, nên tệp đính kèm và bản cập nhật chờ tháng sau hoặc "+

@@ -6,6 +6,7 @@
 package queues
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -26,8 +27,6 @@ type Queue struct {
 	Name node.Text `json:"name"`
 	// Days is how many working days an item may wait.
 	Days int `json:"days"`
-	// Page is the address at which a province lists its records, if it has one. An office doesn't report it.
-	Page string `json:"-"`
 }
 
 // Item is one thing that waits.
@@ -37,6 +36,8 @@ type Item struct {
 	SinceMS int64 // An item without one is never old.
 	// UntilMS is when it was last known to wait, if that may be before the office's last sync. Otherwise it is 0.
 	UntilMS int64
+	// DueMS is a deadline after which it has a line of another kind, or 0.
+	DueMS int64
 
 	// Collection and Record name the record that waits, if there is one. It is left out if that is restricted.
 	Collection string
@@ -53,6 +54,8 @@ type Backlog struct {
 	Count   int   `json:"count"`
 	SinceMS int64 `json:"since_ms"` // of the oldest
 	UntilMS int64 `json:"-"`        // when that one was last known to wait
+	// Items are the counted ones, the oldest first. An office doesn't report them.
+	Items []Item `json:"-"`
 }
 
 // Office is what [Old] needs to know of an office.
@@ -92,7 +95,7 @@ func Old(
 	cutoffs, old := map[moment]int64{}, map[string][]Item{} // The items are by collection.
 	add := func(item Item) {
 		office, known := offices[item.Scope]
-		if !known || item.SinceMS <= 0 {
+		if !known || item.SinceMS <= 0 || item.DueMS != 0 && item.DueMS < office.AsOf.UnixMilli() {
 			return
 		}
 		item.UntilMS = min(office.AsOf.UnixMilli(), cmp.Or(item.UntilMS, office.AsOf.UnixMilli()))
@@ -108,23 +111,23 @@ func Old(
 	for _, source := range sources {
 		errs = append(errs, unlessIndexing(source(ctx, add)))
 	}
-	backlogs := map[place]Backlog{}
+	backlogs := map[place][]Item{}
 	for collection, items := range old {
 		items, err := unrestricted(e, pack, collection, items)
 		errs = append(errs, unlessIndexing(err))
 		for _, item := range items {
 			at := place{item.Scope, item.Queue.ID}
-			b := backlogs[at]
-			if b.Count++; b.Count == 1 || item.SinceMS < b.SinceMS {
-				b.Queue, b.SinceMS, b.UntilMS = item.Queue, item.SinceMS, item.UntilMS
-			}
-			backlogs[at] = b
+			backlogs[at] = append(backlogs[at], item)
 		}
 	}
 	all := map[crdt.Scope][]Backlog{}
 	byQueue := func(a, b place) int { return cmp.Compare(a.queue, b.queue) }
 	for _, at := range slices.SortedFunc(maps.Keys(backlogs), byQueue) {
-		all[at.scope] = append(all[at.scope], backlogs[at])
+		items := backlogs[at]
+		slices.SortFunc(items, func(a, b Item) int {
+			return cmp.Or(cmp.Compare(a.SinceMS, b.SinceMS), bytes.Compare(a.Record[:], b.Record[:]))
+		})
+		all[at.scope] = append(all[at.scope], Backlog{items[0].Queue, len(items), items[0].SinceMS, items[0].UntilMS, items})
 	}
 	return all, errors.Join(errs...)
 }

@@ -3,7 +3,7 @@ package queues
 import (
 	"context"
 	"encoding/json"
-	"fmt"
+	"errors"
 	"slices"
 	"time"
 
@@ -45,13 +45,13 @@ func (r *Reporter) Loop() loop.Loop {
 }
 
 // Report saves the office's backlogs if they have changed, unless it has saved them today. An office that has never had
-// one saves nothing.
+// one saves nothing. If a source fails, it saves the others' backlogs and an empty one, which says that some are missing.
 func (r *Reporter) Report(ctx context.Context) error {
 	office, reportsNow, err := r.Office()
 	if !reportsNow || err != nil {
 		return err
 	}
-	sent, err := reports.Where(r.Engine, func(p engine.Placed) bool { return p.Scope == r.Scope })
+	sent, err := reports.Where(r.Engine, func(p engine.Placed) bool { return p.Scope == r.Scope && isReport(p) })
 	if err != nil {
 		return err
 	}
@@ -62,29 +62,48 @@ func (r *Reporter) Report(ctx context.Context) error {
 		}
 		last = reports.Backlogs.Get(sent[0].Values)
 	}
-	old, err := Old(ctx, r.Engine, r.Pack(), r.Sources(), map[crdt.Scope]Office{r.Scope: office})
-	if err != nil {
+	if err := r.Engine.AwaitIndex(ctx); err != nil { // Old would pass over the sources that need it.
 		return err
 	}
-	text, err := json.Marshal(append([]Backlog{}, old[r.Scope]...))
-	if err != nil || string(text) == last {
-		return err
+	old, failed := Old(ctx, r.Engine, r.Pack(), r.Sources(), map[crdt.Scope]Office{r.Scope: office})
+	backlogs := append([]Backlog{}, old[r.Scope]...)
+	if failed != nil {
+		backlogs = append(backlogs, Backlog{})
+	}
+	text, err := json.Marshal(backlogs)
+	if err = errors.Join(err, ctx.Err()); err != nil || string(text) == last {
+		return errors.Join(failed, err)
 	}
 	change := reports.Put(reportKey, reports.Day.Set(today), reports.Backlogs.Set(string(text)))
-	return reports.Save(ctx, r.Engine, "vungxa", change)
+	return errors.Join(failed, reports.Save(ctx, r.Engine, "vungxa", change))
 }
 
-// Reported returns what each office has last reported. One whose report can't be read is left out, with an error.
-func Reported(records fields.Records) (map[crdt.Scope][]Backlog, error) {
-	all := map[crdt.Scope][]Backlog{}
-	sent, err := reports.List(records)
+// Report is what an office has last reported.
+type Report struct {
+	Backlogs []Backlog
+	Partial  bool // The office couldn't count all its queues, or some of the report makes no sense.
+}
+
+// The limits of what a province takes from a report.
+const mostBacklogs, longestID, longestName = 30, 80, 200
+
+// Reported returns the offices' reports.
+func Reported(records fields.Records) (map[crdt.Scope]Report, error) {
+	all := map[crdt.Scope]Report{}
+	sent, err := reports.Where(records, isReport)
 	for _, p := range sent {
 		var backlogs []Backlog
-		if failed := json.Unmarshal([]byte(reports.Backlogs.Get(p.Values)), &backlogs); failed != nil {
-			err = fmt.Errorf("read the backlogs of %s: %w", p.Scope, failed)
-			continue
-		}
-		all[p.Scope] = slices.DeleteFunc(backlogs, func(b Backlog) bool { return b.Count < 1 || b.SinceMS <= 0 })
+		unreadable := json.Unmarshal([]byte(reports.Backlogs.Get(p.Values)), &backlogs) != nil
+		n, seen := len(backlogs), map[string]bool{}
+		backlogs = slices.DeleteFunc(backlogs, func(b Backlog) bool {
+			isOdd := unreadable || seen[b.ID] || len(seen) >= mostBacklogs || b.Count < 1 || b.SinceMS <= 0 ||
+				b.Days < 1 || b.Days > maxDays || len(b.ID) > longestID || max(len(b.Name.VI), len(b.Name.EN)) > longestName
+			seen[b.ID] = true
+			return isOdd
+		})
+		all[p.Scope] = Report{backlogs, unreadable || len(backlogs) < n}
 	}
 	return all, err
 }
+
+func isReport(p engine.Placed) bool { return p.ID == reports.IDOf(p.Scope, reportKey) }

@@ -74,8 +74,8 @@ func ProvinceQueue(env part.Env) part.Part {
 	source := func(ctx context.Context, add func(queues.Item)) error {
 		all, err := ListOutstanding(ctx, env.Unfiltered, env.Pack())
 		for _, d := range all {
-			if !d.Acknowledged && (d.DeadlineMS == 0 || d.DeadlineMS > env.Now().UnixMilli()) {
-				add(queues.Item{Queue: unacknowledged, Scope: downlink.ScopeOf(d.Commune), SinceMS: d.MadeMS})
+			if scope := downlink.ScopeOf(d.Commune); !d.Acknowledged {
+				add(queues.Item{Queue: unacknowledged, Scope: scope, SinceMS: d.MadeMS, DueMS: d.DeadlineMS})
 			}
 		}
 		return err

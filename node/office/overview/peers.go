@@ -252,6 +252,10 @@ func (s *survey) judge(code string, own series, w window) (d Departure, found bo
 	s.scratch = own.past(w, s.scratch[:0])
 	history := s.scratch
 	if d.ByPeers = w.from-own.begins < shortestPast-1; d.ByPeers {
+		// A commune may simply be busy for its size. A volume that is like its own first weeks is no news.
+		if w.Nature == Volume && len(history) > 0 && w.factor(pooled(history), now) < 0.75*leastRise {
+			return d, false
+		}
 		if w.to-own.begins >= shortestPast-1 { // Its last week has a past to be judged by.
 			return d, false
 		}

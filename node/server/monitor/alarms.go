@@ -108,7 +108,7 @@ func (w *Watch) raiseWork(ctx context.Context, s *survey) error {
 			}
 		}
 	}
-	if errRecords != nil && all == nil {
+	if errRecords != nil && !errors.Is(errRecords, errOnlyAdvice) && all == nil {
 		return errRecords
 	}
 	var errSave error

@@ -3,6 +3,7 @@ package monitor
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"sync"
 
@@ -44,7 +45,7 @@ type Attention struct {
 	reports   *reports.Desk
 	owed      memo.Cache[minutely, []reports.Owed]
 	urgent    memo.Cache[uint64, []reports.Emergency]
-	backlogs  memo.Cache[uint64, map[crdt.Scope][]queues.Backlog]
+	backlogs  memo.Cache[uint64, map[crdt.Scope]queues.Report]
 	reached   map[crdt.RecordID]bool // the copies of reports and directives that their offices have signed for
 	ownDays   memo.Cache[uint64, []unusual]
 	staff     memo.Cache[uint64, map[crdt.Scope][]engine.Placed]
@@ -82,7 +83,6 @@ func (a *Attention) Add(ctx context.Context, facts Facts, offices []officestatus
 	// The centre has no records of the communes, and provinces pass its directives on without acknowledging them.
 	if a.Level == level.Province {
 		sources = append(sources, a.addDirectives, a.addEmergencies, a.addDangers, a.addUrgent, a.addUnusual, a.addAdvice)
-		sources = append(sources, a.addBacklogs, a.addDepartures)
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -92,12 +92,25 @@ func (a *Attention) Add(ctx context.Context, facts Facts, offices []officestatus
 	for _, add := range sources {
 		err = errors.Join(err, add(ctx, l))
 	}
+	if a.Level == level.Province {
+		if failed := errors.Join(a.addBacklogs(ctx, l), a.addDepartures(ctx, l)); err != nil {
+			err = errors.Join(err, failed)
+		} else if failed != nil {
+			err = fmt.Errorf("%w: %w", errOnlyAdvice, failed)
+		}
+	}
 	for _, o := range l.offices {
 		o.AttentionIncomplete = err != nil || a.usual.behind
 		officestatus.SortAttention(o.Attention)
+		for i := 0; len(offices) > 1 && i < len(o.Attention); i++ {
+			o.Attention[i].Records = "" // They are long, and only a commune's own page shows them.
+		}
 	}
 	return err
 }
+
+// errOnlyAdvice says that all that can raise an alarm has been read.
+var errOnlyAdvice = errors.New("count the queues and the weeks")
 
 // addEmergencies lists the communes whose disaster reports have urgent news that nobody has acknowledged.
 func (a *Attention) addEmergencies(ctx context.Context, l lists) error {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -35,19 +36,20 @@ func (a *Attention) addBacklogs(ctx context.Context, l lists) error {
 			AsOf:  time.UnixMilli(o.SyncedMS).In(a.Pack().Zone()),
 			Works: func(day time.Time) bool { return lastseen.IsWorkingDay(day, daysOff) },
 		}
-		if reporting[scope] = !hasOnlyOlderMain(c.Machines); !reporting[scope] {
-			o.Attention = append(o.Attention, officestatus.NewItem(trouble.BacklogsUnreported, a.Level, "", "", 0))
-		}
+		reporting[scope] = !hasOnlyOlderMain(c.Machines)
 	}
 	counted, errCounted := queues.Old(ctx, a.Unfiltered, a.Pack(), a.Queues(), offices)
 	reported, errReported := a.backlogs.Get(a.Unfiltered.Revision(queues.Collection),
-		func() (map[crdt.Scope][]queues.Backlog, error) { return queues.Reported(a.Unfiltered) })
+		func() (map[crdt.Scope]queues.Report, error) { return queues.Reported(a.Unfiltered) })
 	for scope, office := range offices {
 		o := l.offices[downlink.CommuneOf(scope)]
 		for _, b := range counted[scope] {
 			o.Attention = append(o.Attention, a.backlogItem(b))
 		}
-		for _, b := range reported[scope] {
+		if !reporting[scope] || reported[scope].Partial {
+			o.Attention = append(o.Attention, officestatus.NewItem(trouble.BacklogsUnreported, a.Level, "", "", 0))
+		}
+		for _, b := range reported[scope].Backlogs {
 			// It is judged again, since the office's clock may have been ahead.
 			if b.UntilMS = o.SyncedMS; reporting[scope] && b.SinceMS < office.Cutoff(b.Queue, b.UntilMS) {
 				item := a.backlogItem(b)
@@ -72,9 +74,35 @@ func hasOnlyOlderMain(machines []Machine) bool {
 func (a *Attention) backlogItem(b queues.Backlog) officestatus.AttentionItem {
 	item := officestatus.NewItem(trouble.Backlog, a.Level, b.ID, "", b.Count)
 	days := (b.UntilMS - b.SinceMS) / dayMS
-	item.SinceMS, item.Records, item.Text = b.SinceMS, b.Page, node.Text{
+	item.SinceMS, item.Text = b.SinceMS, node.Text{
 		VI: fmt.Sprintf("%s quá %d ngày làm việc: %d, lâu nhất %d ngày", b.Name.VI, b.Days, b.Count, days),
 		EN: fmt.Sprintf("%s for over %d working days: %d, the oldest for %d days", b.Name.EN, b.Days, b.Count, days),
 	}
+	if len(b.Items) > 0 && b.Items[0].Collection != "" {
+		var ids []crdt.RecordID
+		for _, waiting := range b.Items {
+			if waiting.Collection == b.Items[0].Collection {
+				ids = append(ids, waiting.Record)
+			}
+		}
+		item.Records = listOf(b.Items[0].Collection, ids, b.Count)
+	}
 	return item
+}
+
+// mostOpened is how many records a search can name.
+const mostOpened = 200
+
+// listOf returns the address of a register's list of some records, which says if they aren't all that were counted. A
+// filter or a figure wouldn't do: it would show more than was counted, and the difference would be the restricted ones.
+func listOf(collection string, ids []crdt.RecordID, counted int) string {
+	var opened []string
+	for _, id := range ids[:min(len(ids), mostOpened)] {
+		opened = append(opened, id.String())
+	}
+	address := "/c/" + collection + "?ids=" + strings.Join(opened, ".")
+	if len(opened) < counted {
+		address += "&some"
+	}
+	return address
 }

@@ -2,7 +2,12 @@ package monitor
 
 import (
 	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/url"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -214,6 +219,128 @@ func TestAnOfficeOfTheLastReleaseShowsAsNotReporting(t *testing.T) {
 	}
 	p.say(fleet.Beat{Generation: fleet.Generation, AtMin: minuteOf(p.Now())}, true)
 	p.wantBacklogs("updated", "Unchecked ferries for over 5 working days: 1, the oldest for 21 days")
+}
+
+func TestAFailingSourceHidesNoOtherAndIsNotTakenAsWell(t *testing.T) {
+	p := withQueues(t)
+	since, failure := []time.Time{p.Now().Add(-3 * week)}, errors.New("unreadable")
+	reporter := p.reporter(func(context.Context, func(queues.Item)) error { return failure }, ferries(&since))
+	if err := reporter.Report(t.Context()); !errors.Is(err, failure) {
+		t.Errorf("the report returned %v", err)
+	}
+	p.sync()
+	p.wantBacklogs("while it fails",
+		"Unchecked ferries for over 5 working days: 1, the oldest for 21 days", "The office doesn't report its backlogs")
+	failure = nil
+	p.world.Advance(day)
+	testkit.Check(t, reporter.Report(t.Context()))
+	p.sync()
+	p.wantBacklogs("afterwards", "Unchecked ferries for over 5 working days: 1, the oldest for 22 days")
+}
+
+func TestAFailingQueueKeepsNoAlarmOpen(t *testing.T) {
+	failure := errors.New("unreadable")
+	p := withQueues(t, func(context.Context, func(queues.Item)) error { return failure })
+	id := p.petition(values{urgentField(p): true})
+	for _, want := range []int{1, 0} {
+		p.syncAfter(day)
+		if err := p.monitor.raiseWork(t.Context(), testkit.Must(p.monitor.survey())); !errors.Is(err, failure) {
+			t.Errorf("the round returned %v", err)
+		}
+		var open map[string]told
+		if testkit.Check(t, p.monitor.load(KindWatch, nameTold, &open)); len(open) != want {
+			t.Errorf("the open alarms are %v, want %d", open, want)
+		}
+		p.box.Edit("petitions", id, values{urgentField(p): false})
+	}
+}
+
+func urgentField(p *attended) string {
+	c, _ := p.Pack().Collection("petitions")
+	return c.Working().Urgent
+}
+
+func TestAnOddReportHarmsNoList(t *testing.T) {
+	entry := func(id, name string, days int) string {
+		return fmt.Sprintf(`{"id":%q,"name":{"vi":%q,"en":%[2]q},"days":%d,"count":1,"since_ms":%d}`,
+			id, name, days, testkit.Start.Add(-3*week).UnixMilli())
+	}
+	var many []string
+	for i := range 80 {
+		many = append(many, entry(fmt.Sprint(i), "a", 1))
+	}
+	for name, text := range map[string]string{
+		"no JSON":       "{",
+		"the same IDs":  "[" + entry("a", "a", 1) + "," + entry("a", "b", 1) + "]",
+		"a long name":   "[" + entry("a", strings.Repeat("a ", 1500), 1) + "]",
+		"a long ID":     "[" + entry(strings.Repeat("a", 1500), "a", 1) + "]",
+		"negative days": "[" + entry("a", "a", -1) + "]",
+		"huge days":     "[" + entry("a", "a", 1<<40) + "]",
+		"many entries":  "[" + strings.Join(many, ",") + "]",
+	} {
+		p := withQueues(t)
+		change := engine.Change{Collection: queues.Collection, Key: "backlogs", Values: values{"TonDong": text}}
+		testkit.Must(p.box.Save(t.Context(), engine.Save{
+			Officer: "vungxa", Class: crdt.ClassRecords, Keeper: "queues", Changes: []engine.Change{change},
+		}))
+		p.sync()
+		offices := testkit.Must(p.monitor.Offices()).Offices
+		err := p.Add(t.Context(), testkit.Must(p.facts()), offices)
+		size := len(testkit.Must(json.Marshal(offices[0].Attention)))
+		if kinds := kindsOf(offices[0]); err != nil || size > 25_000 || !slices.Contains(kinds, trouble.BacklogsUnreported) {
+			t.Errorf("%s: the list has %d bytes and %v, with the error %v", name, size, kinds, err)
+		}
+	}
+}
+
+func TestUrgentWorkIsInAQueueUntilItHasItsOwnLine(t *testing.T) {
+	p := withQueues(t)
+	p.petition(values{urgentField(p): true, "HanGiaiQuyet": p.Now().Add(3 * week).UnixMilli()})
+	p.syncAfter(2 * week)
+	const waits = "Petitions given to nobody for over 5 working days: 1, the oldest for 14 days"
+	p.wantBacklogs("before its deadline", waits)
+	p.world.Advance(4 * week)
+	p.wantBacklogs("without a sync", waits)
+	p.sync()
+	if kinds := kindsOf(p.office()); !slices.Equal(kinds, []trouble.Code{trouble.UrgentOverdue}) {
+		t.Errorf("after its deadline the list has %v", kinds)
+	}
+}
+
+// wantOpened checks the records that the first line opens.
+func (p *attended) wantOpened(want []crdt.RecordID) {
+	p.t.Helper()
+	address := testkit.Must(url.Parse(p.office().Attention[0].Records))
+	got := strings.Split(address.Query().Get("ids"), ".")
+	isMissing := func(id crdt.RecordID) bool { return !slices.Contains(got, id.String()) }
+	if address.Path != "/c/petitions" || len(got) != len(want) || slices.ContainsFunc(want, isMissing) {
+		p.t.Errorf("it opens %v, want the petitions %v", address, want)
+	}
+}
+
+func TestABacklogOpensJustItsRecords(t *testing.T) {
+	p := withQueues(t)
+	old := []crdt.RecordID{p.petition(nil), p.petition(nil)}
+	p.petition(values{"HanChe": true})
+	p.world.Advance(2 * week)
+	p.petition(nil)
+	p.sync()
+	p.wantOpened(old)
+}
+
+func TestWorkThatIsLeftLyingGivesOneLine(t *testing.T) {
+	p := withAPast(t)
+	p.Queues = func() []queues.Source { return workflow.ProvinceQueues(p.Env).Queues }
+	for range 5 {
+		for range 10 {
+			p.petition(values{"CanBoXuLy": "Hoa"})
+		}
+		p.resolve(20, nil)
+		p.syncAfter(week)
+	}
+	if kinds := kindsOf(p.office()); !slices.Equal(kinds, []trouble.Code{trouble.Backlog}) {
+		t.Errorf("the list is %+v", p.office().Attention)
+	}
 }
 
 // BenchmarkBacklogs looks at 6,000 old petitions, as of 120 communes with 50 each, after one more save.

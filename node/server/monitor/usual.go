@@ -1,6 +1,7 @@
 package monitor
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"fmt"
@@ -24,7 +25,10 @@ import (
 	"github.com/vungxa/vungxa/node/feature/officestatus"
 	"github.com/vungxa/vungxa/node/machine/heartbeat/lastseen"
 	"github.com/vungxa/vungxa/node/office/overview"
+	"github.com/vungxa/vungxa/node/office/registers/workflow"
+	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/schema"
 )
 
 // This file lists the counts that are far from usual. counts.go counts, and package overview judges.
@@ -67,6 +71,8 @@ type line struct {
 	officestatus.AttentionItem
 	days      tally.Range
 	lowVolume bool
+	register  *schema.Collection // It is nil for deletions.
+	leftLying bool               // All its counts say that the register's work isn't getting done.
 }
 
 // countingLoop counts after a start, in a new week and after a large sync, so that no page waits for that.
@@ -139,9 +145,16 @@ func (l line) isExplained(o *officestatus.Office, deleted []unusual) bool {
 			return day.commune == o.Code && l.days.From.String() <= day.period && day.period <= l.days.To.String()
 		})
 	}
-	isUnused := func(item officestatus.AttentionItem) bool { return item.Kind == string(trouble.Unused) }
-	return l.lowVolume &&
-		(slices.ContainsFunc(o.Attention, isUnused) || slices.ContainsFunc(o.Needs, officestatus.LacksMachine))
+	waiting, isIdle := 0, slices.ContainsFunc(o.Needs, officestatus.LacksMachine)
+	for _, item := range o.Attention {
+		queue, isQueue := strings.CutPrefix(item.ID, string(trouble.Backlog)+"/")
+		if isQueue && l.register != nil && strings.HasSuffix(queue, "/"+l.register.ID) {
+			waiting += item.Value
+		}
+		isIdle = isIdle || item.Kind == string(trouble.Unused) ||
+			queue == workflow.ListsQueue && l.register != nil && naturalkey.HasLists(l.register)
+	}
+	return l.lowVolume && isIdle || l.leftLying && 2*waiting >= l.Value
 }
 
 func (a *Attention) judgeCounts(ctx context.Context, facts Facts) error {
@@ -239,7 +252,12 @@ func (w *weeklyCounts) lineOf(commune string, e overview.Episode) line {
 			told, item.Advice = append(told, other), node.Textf("%s %s.", "%s %s.", item.Advice, w.sentence(other))
 		}
 	}
-	return line{item, w.days(d.From, d.To), d.IsLow() && d.Nature == overview.Volume}
+	register, _ := w.pack.Collection(d.Group)
+	saysMore := func(d overview.Departure) bool {
+		return d.Nature != overview.Backlog && (!d.IsLow() || d.ID == received)
+	}
+	lowVolume := d.IsLow() && d.Nature == overview.Volume
+	return line{item, w.days(d.From, d.To), lowVolume, register, !slices.ContainsFunc(e.Departures, saysMore)}
 }
 
 // registerOf returns the collection whose records a departure counts.
@@ -268,21 +286,29 @@ func (w *weeklyCounts) sentence(d overview.Departure) node.Text {
 		what, value, day(days.From), day(days.To), usual, d.Usual)
 }
 
-// page returns the address of the figure that lists a departure's records, or else of the nearest list that has them.
+// page returns the address of the list of what a departure has counted.
 func (w *weeklyCounts) page(commune string, d overview.Departure) string {
-	days, query := w.days(d.From, d.To), url.Values{"commune": {commune}}
 	if d.Group == access.Digests {
 		only := map[access.Kind]string{access.Export: "exports", access.SignInFailed: "refusals", access.Refused: "refusals"}
-		query["from"], query["to"] = []string{days.From.String()}, []string{days.To.String()}
-		query.Set("only", only[access.Kind(d.ID)])
-		return "/access?" + query.Encode()
+		days := w.days(d.From, d.To)
+		return "/access?" + url.Values{
+			"commune": {commune}, "from": {days.From.String()}, "to": {days.To.String()}, "only": {only[access.Kind(d.ID)]},
+		}.Encode()
 	}
-	query.Set("period", days.String())
-	volume := strings.Replace(cmp.Or(d.Of, d.ID), ended, "resolved", 1)
-	for _, id := range []string{d.ID, d.Group + "." + volume} {
-		if _, known := w.pack.Figure(id); known {
-			return "/figures/" + id + "?" + query.Encode()
+	if d.Value == 0 || d.Group == groupDeleted {
+		return "/c/" + registerOf(d)
+	}
+	counts, cells := w.communes[commune], map[*int32]bool{}
+	for week := d.From; week <= d.To; week++ {
+		cells[&counts.sums[d.Count][week]] = true
+	}
+	var ids []crdt.RecordID
+	for id, r := range counts.records {
+		inBurst := r.burst != nil && r.burst.n >= leastBurst && cells[r.burst.cell]
+		if inBurst || slices.ContainsFunc(r.cells, func(cell *int32) bool { return cells[cell] }) {
+			ids = append(ids, id)
 		}
 	}
-	return "/c/" + registerOf(d)
+	slices.SortFunc(ids, func(a, b crdt.RecordID) int { return bytes.Compare(a[:], b[:]) })
+	return listOf(d.Group, ids, len(ids))
 }

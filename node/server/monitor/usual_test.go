@@ -66,10 +66,7 @@ func TestAnUnusualShareGivesOneLineUntilItIsSeen(t *testing.T) {
 	}
 	p.want("with 30 refusals among 42", text(30, 42))
 	item := p.office().Attention[0]
-	want := "/figures/petitions.resolved?commune=" + testkit.Commune + "&period=2026-12-28..2027-01-03"
-	if item.Records != want {
-		t.Errorf("it opens %q, want %q", item.Records, want)
-	}
+	p.wantOpened(refused)
 	p.box.Edit("petitions", refused[0], values{"TrangThai": "resolved"})
 	p.sync()
 	p.want("after one was corrected", text(29, 42))

@@ -78,8 +78,10 @@ const relayEvery = 3 * time.Second
 
 // Part returns what the feature adds to a node.
 func (s *Service) Part() part.Part {
-	p := part.Part{Name: "dispatch", Queues: []queues.Source{s.waitingArrivals}}
-	if s.Province != nil {
+	p := part.Part{Name: "dispatch"}
+	if s.Province == nil {
+		p.Queues = []queues.Source{s.waitingArrivals}
+	} else {
 		p.Loops = []loop.Loop{{
 			Name: "dispatch.relay", Run: s.Relay, Watch: []string{dispatches.Name()}, Every: relayEvery,
 			LeaderOnly: true, Backoff: loop.Backoff{Max: 15 * time.Second},

@@ -22,6 +22,9 @@ import (
 // This file has the queues of every register: the tabs and the reminders of an officer's first page. A record is in one
 // at most, so that one cause gives one line.
 
+// ListsQueue is the ID of the queue that says that an office has stopped importing the portal's lists.
+const ListsQueue = "lists"
+
 func queue(id string, days int, vi, en string) queues.Queue {
 	return queues.Queue{ID: id, Days: days, Name: node.Text{VI: vi, EN: en}}
 }
@@ -36,12 +39,12 @@ var (
 	unissuedQueue = queue("unissued", 5, "đã ký mà chưa ban hành", "signed and not issued")
 	officialQueue = queue("official", 20, "chưa nhập lên Cổng", "not entered in the national portal")
 	conflictQueue = queue("conflicts", 5, "Bản ghi bị sửa khác nhau chưa ai quyết định", "Unsettled conflicts")
-	listsQueue    = queue("lists", 15, "Danh sách từ Cổng chưa được nhập tiếp", "The portal's lists not imported")
+	listsQueue    = queue(ListsQueue, 15, "Danh sách từ Cổng chưa được nhập tiếp", "The portal's lists not imported")
 )
 
 // in returns a register's own queue of a kind.
 func in(c *schema.Collection, q queues.Queue) queues.Queue {
-	q.ID, q.Page, q.Name = q.ID+"/"+c.ID, "/c/"+c.ID, node.Textf("%s %s", "%s %s", c.Label, q.Name)
+	q.ID, q.Name = q.ID+"/"+c.ID, node.Textf("%s %s", "%s %s", c.Label, q.Name)
 	return q
 }
 
@@ -65,6 +68,7 @@ type waiting struct {
 	SinceMS  int64
 	DueMS    int64
 	Imported bool
+	Urgent   bool // A province names that from its first overdue minute.
 }
 
 func (q registerQueues) work(ctx context.Context, add func(queues.Item)) error {
@@ -95,7 +99,9 @@ func (q registerQueues) work(ctx context.Context, add func(queues.Item)) error {
 				named[w.Queue.ID] = in(c, w.Queue)
 			}
 			item := queues.Item{Queue: named[w.Queue.ID], Scope: w.Scope, SinceMS: w.SinceMS, Collection: c.ID, Record: id}
-			if w.SinceMS == 0 || w.DueMS != 0 && w.DueMS < w.SinceMS { // It was overdue before it waited for that.
+			if w.Urgent {
+				item.DueMS = w.DueMS
+			} else if w.SinceMS == 0 || w.DueMS != 0 && w.DueMS < w.SinceMS { // It was overdue before it waited for that.
 				item.Queue, item.SinceMS = overdue, w.DueMS
 			}
 			if w.Imported { // It may have been finished in the portal since the last list.
@@ -166,10 +172,8 @@ func waitingOf(c *schema.Collection, v *engine.View) waiting {
 		return w
 	case state.Phase == facts.Waiting:
 		return since(papersQueue, state.WaitingSince)
-	case c.IsUrgent(v.Values) && due != nil: // A province names that from its first overdue minute.
-		return w
 	}
-	w.DueMS = valueOr(due, 0)
+	w.DueMS, w.Urgent = valueOr(due, 0), c.IsUrgent(v.Values)
 	switch turn, _ := assignee.Awaited(c, v.Values); {
 	case slices.Contains(c.Work.Approval, status), len(c.Pending(v.Values)) > 0:
 		return since(approvalQueue, &turn.SinceMS)
