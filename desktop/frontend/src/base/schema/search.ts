@@ -44,8 +44,8 @@ export type ListState = {
   cursors: string[]
   /** The rows that are ticked, on any page. */
   selected: string[]
-  /** Narrows the list to these rows, to print or export a selection. */
-  only?: string[]
+  /** Narrows the list to these rows, to print or export a selection, or to show what was counted. */
+  only?: string[] | undefined
   /** How the question was understood that set these conditions, until one is changed. */
   understood?: Label | undefined
 }

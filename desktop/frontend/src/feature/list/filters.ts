@@ -78,6 +78,8 @@ export function useFilters(pack: CollectionProps, state: ListState): ListFilter[
     .toSorted((a, b) => rank(collection, a) - rank(collection, b))
   return [
     hasCommunes && commune,
+    state.only !== undefined &&
+      toggle('only', t('batch.onlySelected', { n: state.only.length }), true, {}, { only: undefined }),
     state.quick.includes('open') && quick('open', t('list.tab.open')),
     state.whose === 'mine' && whose('mine'),
     collection.due !== undefined && quick('overdue', t('list.overdue')),

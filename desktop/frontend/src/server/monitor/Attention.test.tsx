@@ -1,6 +1,7 @@
 import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
+import { useListMemory } from '../../feature/list/memory'
 import { attentionItem, office } from '../../testkit/offices'
 import { draw, fakeApi } from '../../testkit/render'
 import { Attention } from './Attention'
@@ -45,11 +46,20 @@ it('counts lateness only until the last sync, and dates a fact', async () => {
   screen.getByRole('heading', { name: 'Cần chú ý 4' })
 })
 
-it('links an unusual count to its records', async () => {
-  const records = '/figures/dossiers.refused?commune=01290&period=2026-12-28..2027-01-03'
+it('opens just the records that were counted, and keeps them out of the address', async () => {
+  const records = '/c/dossiers?ids=aa.bb&some'
   const refused = attentionItem('unusual-work', 'Hồ sơ, không tiếp nhận', { topic: 'counts', step: 'seen', records })
-  await draw(<Attention office={{ ...lyBon, attention: [refused] }} now={now} />, { api: fakeApi({}) })
-  expect((await screen.findByText('Xem chi tiết')).getAttribute('href')).toBe(records)
+  const Remembered = () => <output>{useListMemory().lists['dossiers']?.only?.join()}</output>
+  await draw(
+    <>
+      <Attention office={{ ...lyBon, attention: [refused] }} now={now} />
+      <Remembered />
+    </>,
+  )
+  const link = await screen.findByText('Xem 2 bản ghi trong số này')
+  expect(link.getAttribute('href')).toBe('/c/dossiers')
+  await userEvent.click(link)
+  screen.getByText('aa,bb')
 })
 
 it('reminds this commune alone, and marks the count that was shown', async () => {

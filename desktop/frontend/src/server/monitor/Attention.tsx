@@ -114,11 +114,15 @@ function What({ item, office, now }: Props & { item: AttentionItem }) {
 function Records({ to, commune, deleted }: { to: string; commune: string; deleted: boolean }) {
   const { t } = useWords(watchTexts)
   const { remember } = useListMemory()
+  const [path = '', query] = to.split('?')
   const list = paths.list('')
-  const filter = () => to.startsWith(list) && remember(to.slice(list.length), { ...firstState(), commune, deleted })
+  if (!path.startsWith(list)) return <Link to={to}>{t('attention.openRecords')}</Link>
+  const asked = new URLSearchParams(query)
+  const only = asked.get('ids')?.split('.')
+  const state = { ...firstState(), commune, deleted, ...(only && { only, tab: 'all' as const }) }
   return (
-    <Link to={to} onClick={filter}>
-      {t('attention.openRecords')}
+    <Link to={path} onClick={() => remember(path.slice(list.length), state)}>
+      {asked.has('some') ? t('attention.openSome', { n: only?.length ?? 0 }) : t('attention.openRecords')}
     </Link>
   )
 }

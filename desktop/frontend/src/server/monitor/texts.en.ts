@@ -28,6 +28,7 @@ export default {
     remindedAt: 'reminded {{at}}',
     seen: 'Seen',
     openRecords: 'Open the records',
+    openSome: 'Open {{n}} of the records',
     openReport: 'Open the report',
   },
   nextSteps: {

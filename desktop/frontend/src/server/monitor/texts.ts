@@ -24,6 +24,7 @@ export const watchTexts = defineTexts({
     remindedAt: 'đã nhắc {{at}}',
     seen: 'Đã xem',
     openRecords: 'Xem chi tiết',
+    openSome: 'Xem {{n}} bản ghi trong số này',
     openReport: 'Mở báo cáo',
   },
   nextSteps: {
