@@ -45,7 +45,7 @@ func (r *Reporter) Loop() loop.Loop {
 }
 
 // Report saves the office's backlogs if they have changed, unless it has saved them today. An office that has never had
-// one saves nothing. If a source fails, it saves the others' backlogs and an empty one, which says that some are missing.
+// one saves nothing. If a source fails, it saves the others' backlogs, and an empty one for what is missing.
 func (r *Reporter) Report(ctx context.Context) error {
 	office, reportsNow, err := r.Office()
 	if !reportsNow || err != nil {
