@@ -33,7 +33,8 @@ collections:
          from: province}
     sections:
       - label: {vi: Hỏi các thôn, en: Request}
-        fields: [TieuDe, NoiDung, Han, CacThon, CauHoi, LoiHoi, HoiLuc, CanBo, BaoCao, DaDong, DaThuHoi, DaBiet, HienLuc]
+        fields: [TieuDe, NoiDung, Han, CacThon, CauHoi, LoiHoi, HoiLuc, CanBo, BaoCao, DaDong, DaThuHoi, DaBiet,
+                 HienLuc]
 
   # The key is "REQUEST/HAMLET".
   - id: hamlet_openings

@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/base/loop"
@@ -86,9 +85,9 @@ func (in *Intake) openRequests() (map[crdt.RecordID]openRequest, error) {
 
 // Part returns what the feature adds to a province.
 func (in *Intake) Part() part.Part {
-	return part.Part{Name: "hamletquestions.intake", Loops: []loop.Loop{{
-		Name: "hamletquestions.shown", Run: in.NoteShown, Watch: []string{Collection}, Every: time.Minute, LeaderOnly: true,
-	}}}
+	return part.Part{Name: "hamletquestions.intake", Loops: []loop.Loop{
+		{Name: "hamletquestions.shown", Run: in.NoteShown, Watch: []string{Collection}, LeaderOnly: true},
+	}}
 }
 
 // NoteShown tells the offices which requests phones can get. A sync receipt wouldn't do, because a province of 1.3.0
