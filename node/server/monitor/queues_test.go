@@ -121,6 +121,17 @@ func TestARecordIsInOneQueueAndARestrictedOneInNone(t *testing.T) {
 		"Petitions given to nobody for over 5 working days: 2, the oldest for 21 days")
 }
 
+func TestWorkThatIsGivenBackWaitsFromThen(t *testing.T) {
+	p := withQueues(t)
+	id := p.petition(values{"CanBoXuLy": "Hoa", "HanGiaiQuyet": p.Now().Add(20 * week).UnixMilli()})
+	p.world.Advance(4 * week)
+	p.box.Edit("petitions", id, values{"CanBoXuLy": nil})
+	p.syncAfter(day)
+	p.wantBacklogs("a day later")
+	p.syncAfter(2 * week)
+	p.wantBacklogs("two weeks on", "Petitions given to nobody for over 5 working days: 1, the oldest for 15 days")
+}
+
 func TestATaskOfARestrictedPetitionIsInNoQueue(t *testing.T) {
 	p := withQueues(t)
 	origin := p.petition(values{"CanBoXuLy": "Hoa", "HanGiaiQuyet": p.Now().Add(20 * week).UnixMilli()})

@@ -180,7 +180,7 @@ func waitingOf(c *schema.Collection, v *engine.View) waiting {
 	case c.KPI == nil:
 		return w
 	case isHeldByNobody(c, v.Values) && !v.Imported:
-		return since(nobodyQueue, new(max(v.CreatedMS, valueOr(state.Began(), 0))))
+		return since(nobodyQueue, new(max(v.UpdatedMS, valueOr(state.Began(), 0)))) // It may have been given back.
 	case due == nil && c.Clock == nil:
 		return since(undatedQueue, nil)
 	}
