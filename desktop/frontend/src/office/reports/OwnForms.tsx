@@ -2,32 +2,44 @@
 import { Button, NativeSelect } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
+import { useSendOnce } from '../../base/api/idempotency'
 import { useAcceptRecord, useApi, useSchema, useSearchPage } from '../../base/api/queries'
+import type { Values } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { linksTo, textIn } from '../../base/schema/fields'
 import { FormDialog } from '../../base/ui/Form'
 import { MoreMenu } from '../../base/ui/MoreMenu'
 import { Card } from '../../base/ui/Page'
-import { Link, navigate, paths } from '../../base/ui/router'
+import { navigate, paths } from '../../base/ui/router'
 import { Table } from '../../base/ui/Table'
-import { outgoing } from '../documents/outgoing/proposals'
+import { usePrecedents } from '../documents/outgoing/OutgoingPage'
+import { letter, openingFor, outgoing, signersOf, symbolFor } from '../documents/outgoing/proposals'
 import { Facts } from './Facts'
 import type { useReportChange } from './queries'
 import { type Report, reportsCalls } from './calls'
 import { reportsPaths } from './paths'
 import { reportsTexts } from './texts'
 
-export function useOwnForms(enabled = true) {
+export function useOwnForms(enabled = true, all = false) {
   const api = useApi(reportsCalls)
-  return useQuery({ queryKey: ['records', 'own-forms'], queryFn: () => api.ownForms(), enabled })
+  return useQuery({ queryKey: ['records', 'own-forms', all], queryFn: () => api.ownForms(all), enabled })
 }
 
 export function OwnForms({ nameWidth }: { nameWidth: `${number}%` }) {
   const { t } = useWords(reportsTexts)
-  const { data, error } = useOwnForms()
+  const recent = useOwnForms()
+  const [asked, setAsked] = useState(false)
+  const showsAll = asked || recent.data?.length === 0
+  const all = useOwnForms(showsAll, true)
+  const { data, error } = showsAll && !all.isPending ? all : recent
+  const more = (
+    <Button variant="default" size="compact-sm" onClick={() => setAsked(true)}>
+      {t('reports.own.allYears')}
+    </Button>
+  )
   if (!data?.length && error === null) return null
   return (
-    <Card flush title={t('reports.own.title')}>
+    <Card flush title={t('reports.own.title')} aside={!showsAll && more}>
       <Table
         hideHeader
         label={t('reports.own.title')}
@@ -66,22 +78,34 @@ export function OwnActions({ report, editing, change }: Props) {
   )
 }
 
-/** Offers the outgoing documents that are still drafts. One that answers the form's source is chosen already. */
+/** Offers the outgoing drafts, and a new reply, which is chosen unless a draft answers the form's source already. */
 function AttachDialog({ report: { id, title, source }, close }: { report: Report; close: () => void }) {
   const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   const accept = useAcceptRecord()
+  const once = useSendOnce()
   const schema = useSchema().data
+  const precedents = usePrecedents()
   const link = schema && source && linksTo(schema, source.collection).find((to) => to.collection.id === outgoing)?.name
   const found = useSearchPage(outgoing, { filters: [{ field: 'TrangThai', op: 'eq', value: 'draft' }], limit: 100 })
   const drafts = found.data?.items ?? []
   const [picked, setPicked] = useState<string>()
-  const chosen = drafts.find((draft) =>
-    picked === undefined ? link !== undefined && draft.values[link] === source?.record : draft.id === picked,
-  )
+  const chosen = picked ?? drafts.find((draft) => link && draft.values[link] === source?.record)?.id ?? ''
+  const makeReply = async () => {
+    const recent = precedents?.recent ?? []
+    const ofSource = link &&
+      source && { ...openingFor(await api.record(source.collection, source.record)), [link]: source.record }
+    const given: Values = { Loai: letter, TrichYeu: title, ...signersOf(recent, precedents?.office)[0], ...ofSource }
+    const values = { ...given, KyHieu: symbolFor(textIn(given, 'Loai'), '', recent, schema) }
+    const reply = await once(values, (key) => api.create(outgoing, values, key))
+    accept(reply)
+    setPicked(reply.id) // If attaching fails, the next try makes no second reply.
+    return reply
+  }
   const attach = useMutation({
-    mutationFn: async (to: string) => {
-      const [reply, workbook] = await Promise.all([api.record(outgoing, to), api.reportWorkbook(id, {})])
+    mutationFn: async () => {
+      const workbook = await api.reportWorkbook(id, {})
+      const reply = await (chosen === '' ? makeReply() : api.record(outgoing, chosen))
       const name = `${title.replace(/[\\/:*?"<>|]/g, '-').slice(0, 100)}.xlsx`
       return api.attachFile(reply, new File([workbook], name, { type: workbook.type }))
     },
@@ -95,21 +119,20 @@ function AttachDialog({ report: { id, title, source }, close }: { report: Report
       title={t('reports.own.attach')}
       busy={attach.isPending}
       error={attach.error ?? found.error}
-      disabled={chosen === undefined}
+      disabled={found.data === undefined || schema === undefined || precedents === null}
       submitLabel={t('reports.own.attachDo')}
       onClose={close}
-      onSubmit={() => chosen && attach.mutate(chosen.id)}
+      onSubmit={() => attach.mutate()}
     >
       <NativeSelect
         label={t('reports.own.reply')}
-        value={chosen?.id ?? ''}
+        value={chosen}
         data={[
-          { value: '', label: '' },
+          { value: '', label: t('reports.own.write') },
           ...drafts.map((draft) => ({ value: draft.id, label: textIn(draft.values, 'TrichYeu') })),
         ]}
         onChange={(event) => setPicked(event.currentTarget.value)}
       />
-      <Link to={paths.new(outgoing) + (link ? `?from=${link}/${source?.record}` : '')}>{t('reports.own.write')}</Link>
     </FormDialog>
   )
 }

@@ -56,7 +56,7 @@ export const reportsCalls = ({ client, run }: Transport) => ({
   previewReport: (body: Schemas['ReportTemplate']) => run(client.POST('/api/v0/reports/preview', { body })),
   requestReport: (body: ReportOrder, key: string) => run(client.POST('/api/v0/reports', { body, ...keyed(key) })),
   reportQuestions: (id: string) => run(client.GET('/api/v0/reports/{id}/questions', at({ id }))),
-  ownForms: () => run(client.GET('/api/v0/own-forms')),
+  ownForms: (all: boolean) => run(client.GET('/api/v0/own-forms', { params: { query: { all } } })),
   addOwnForm: (body: Schemas['OwnFormOrder']) => run(client.POST('/api/v0/own-forms', { body })),
   removeOwnForm: (id: string, removed: boolean) =>
     run(client.PUT('/api/v0/own-forms/{id}/removed', { ...at({ id }), body: { removed } })),
