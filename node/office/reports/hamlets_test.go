@@ -146,7 +146,7 @@ func TestTheHamletsNumbersReachTheCentreAndSayWhatTheyLack(t *testing.T) {
 	check(w.a.TakeWorkbook(t.Context(), w.id, must(w.page(w.a).Workbook())))
 	province, centre := w.sendUp()
 	w.shows(province, partial+"|C10=≥ 2|C11=≥ 2")
-	w.shows(centre, partial)
+	w.shows(centre, partial+"|C11=chưa có số") // A table of hamlets stays in the province.
 	for _, page := range []*reports.ReportPage{w.page(w.b), province, centre} {
 		if got := inWorkbook(page, "C3") + "; " + inWorkbook(page, "C7"); got != "≥ 12; ≥ 15" {
 			t.Errorf("a workbook has %s", got)
@@ -218,4 +218,30 @@ func TestAskingTheSilentHamletsAgainKeepsTheOthersAnswers(t *testing.T) {
 	w.phone("Đoài", "1: 3")
 	w.takeProposed()
 	w.shows(w.page(w.a), "C3=10 typed")
+}
+
+func TestCellsThatSheHasNotConfirmedGoUpAsUnknown(t *testing.T) {
+	w := newCold(t, coldForm)
+	w.askHamlets("Hạ", "Trung", "Thượng", "Đoài")
+	for _, hamlet := range []string{"Hạ", "Trung", "Thượng", "Đoài"} {
+		w.phone(hamlet, "1: 1, 2: 2, 4: 3")
+	}
+	province, centre := w.sendUp()
+	w.shows(province, "C7=chưa có số|C11=chưa có số")
+	w.shows(centre, "C3=chưa có số|C7=chưa có số")
+	check(w.a.TakeReplies(t.Context(), w.id, w.page(w.a).Hamlets.Version, []string{"C3", "C10"}))
+	province, centre = w.sendUp()
+	w.shows(province, "C3=4|C7=≥ 4|C10=≥ 3|C11=≥ 3")
+	w.shows(centre, "C3=4|C4=chưa có số|C7=≥ 4")
+}
+
+func TestAskingTheHamletsLeavesASentReportAsItIs(t *testing.T) {
+	w := newCold(t, coldForm)
+	w.play("a C3=2, meet")
+	w.askHamlets("Hạ")
+	w.phone("Hạ", "1: 4, 2: 3")
+	page := w.page(w.a)
+	if got := inWorkbook(page, "C4") + inWorkbook(page, "B10"); page.Editing || got != "" {
+		t.Errorf("the report is editing: %v, and has %q", page.Editing, got)
+	}
 }

@@ -1,6 +1,7 @@
 package reports_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/office/reports"
@@ -54,6 +55,10 @@ func TestShareOnTimeFollowsTheReportsCells(t *testing.T) {
 		w.shows(w.open(w.office, id), c.before)
 		check(w.office.Type(t.Context(), id, must(form.Decode(c.typed))))
 		w.shows(w.open(w.office, id), c.after)
+		for _, partial := range []string{"≥ 1", form.StillCounting} {
+			check(w.office.Type(t.Context(), id, must(form.Decode(strings.TrimSuffix(c.typed, "1")+partial))))
+			w.shows(w.open(w.office, id), c.after[:3]+"Đang thống kê register")
+		}
 	}
 }
 

@@ -13,6 +13,9 @@ import (
 // StillCounting stands for a number of which nothing is known yet.
 const StillCounting = "Đang thống kê"
 
+// IsUnknown reports whether a value is a lower bound, or words for a number still to come.
+func IsUnknown(value string) bool { return unknown(value) }
+
 func cutAtLeast(value string) (number string, found bool) {
 	if number, found = strings.CutPrefix(value, "≥"); !found {
 		number, found = strings.CutPrefix(value, ">=")

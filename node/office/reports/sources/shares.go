@@ -29,7 +29,7 @@ type Share struct {
 // total is a number that a report states for the whole office, in one cell or as a column's sum.
 type total struct {
 	classes []string // the codes or timings that it counts; nil: all
-	value   float64
+	value   float64  // NaN if a part isn't known yet
 	cells   []form.Ref
 }
 
@@ -48,6 +48,11 @@ func (p *Plan) Share(cell *form.Input, inputs []*form.Input, values form.Values)
 	part, whole, ok := p.shares[i].divide(p.totals(p.shares[i], p.register(id), inputs, values))
 	if !ok || whole == 0 {
 		return Share{}, ok
+	}
+	if math.IsNaN(part.value + whole) {
+		says := node.Textf("%s · các ô để tính chưa có đủ số", "%s · its cells still lack a number",
+			s.Figure.Label)
+		return Share{form.StillCounting, says, part.cells}, true
 	}
 	a, b := form.FormatNumber(part.value), form.FormatNumber(whole)
 	says := node.Text{
@@ -94,7 +99,9 @@ func sum(classes []string, cells []form.Ref, values form.Values) total {
 	t := total{classes: classes, cells: cells}
 	for _, cell := range cells {
 		n, _ := form.ParseNumber(values[cell]) // as in the template's sums, an empty cell is 0
-		t.value += n
+		if t.value += n; form.IsUnknown(values[cell]) {
+			t.value = math.NaN()
+		}
 	}
 	return t
 }
