@@ -13,7 +13,7 @@ import (
 
 func officeSubjects() []*subject {
 	return []*subject{
-		reception(), counter(), imports(), batches(), papers(), disasterReport(), monthlyReport(),
+		reception(), counter(), imports(), batches(), papers(), disasterReport(), monthlyReport(), ownForm(),
 		directive("directives", "TuChiDao"), directive("province_directives", "TuChiDaoTinh"), asks(), scores(),
 		hamletForm("damage", "damages", "ChuHo", object{"Nha": "3"}),
 		hamletForm("danger", "petitions", "MoTa", object{"LinhVuc": "roads"}), hamletRequest(),
@@ -181,6 +181,30 @@ func monthlyReport() *subject {
 			"title": u.word, "workbook": testkit.Must(stock.Monthly(2026, 11)), "from": "2026-10-15", "to": "2026-11-14",
 			"due": u.day(5) + "T08:00:00Z",
 		}).text("id")
+	}
+	return s
+}
+
+// ownForm is a department's workbook that the office fills in.
+func ownForm() *subject {
+	workbook := testkit.Must(stock.Bytes("BIỂU\n!Chỉ tiêu|Số lượng\n|Trâu|\n|Bò|\n|Dê|"))
+	add := func(u *user, title string) string {
+		order := object{"title": title, "workbook": workbook, "from": "2026-10-15", "to": "2026-11-14"}
+		return u.post("own-forms", order).text("id")
+	}
+	removes := func(removed bool) func(*user) {
+		return func(u *user) { u.call("PUT", "own-forms/"+u.notes["report"]+"/removed", object{"removed": removed}) }
+	}
+	s := report("own_form", func(u *user) string { return u.notes["report"] })
+	s.begin = func(u *user) { u.notes["report"] = add(u, u.word) }
+	s.states = append(s.states, []string{"remove"})
+	s.actions = append(s.actions, does("remove", removes(true)), does("restore", removes(false)),
+		does("make-again", func(u *user) { add(u, u.word) }),
+		does("make-another", func(u *user) { add(u, u.word+" mới") }))
+	showCells := s.show
+	s.show = func(u *user, v view) {
+		showCells(u, v)
+		u.showRows(v, "form", u.get("own-forms").having("", u.word), "title")
 	}
 	return s
 }

@@ -54,8 +54,6 @@ var excuses = map[string]string{
 		save-law withdraw-law`,
 	"Not paired: it needs a province that serves phones. Package hamletforms tests slips on machines that are apart.": `
 		create-hamlet-slip change-hamlet-slip withdraw-hamlet-slip`,
-	"Not paired: package reports tests an office's own forms on machines that are apart.": `
-		add-own-form remove-own-form`,
 	"Not paired: it needs a province that is connected to the national portal.": `prepare-submissions`,
 }
 
