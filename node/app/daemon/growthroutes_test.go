@@ -135,7 +135,8 @@ var growthParameters = map[string][]string{
 	"{year}": {"2048", "2049"}, "{period}": {"2049-05"}, "{officer}": {"dia-chinh"}, "{commune}": {"01290"},
 	"{hash}": {"<hash>"}, "{code}": {"1.001193"}, "{record}": {"<letters>"}, "{register}": {"dossiers"},
 
-	"reports/{id}": {"<report>", "<disaster>"}, "directives/{id}": {"<directive>"}, "procedures/{id}": {"1.001193"},
+	"reports/{id}":    {"<report>", "<disaster>", "<own>"},
+	"directives/{id}": {"<directive>"}, "procedures/{id}": {"1.001193"},
 	"documents/{id}": {"<documents>", "<sent>"}, "incoming/{id}": {"<documents>"}, "outgoing/{id}": {"<outgoing>"},
 	"machines/{id}": {"<machine>"}, "asks/{id}": {"<ask>"}, "days/{id}": {"<day>"},
 	"definitions/{id}": {"tinh_sua_nha"}, "files/{digest}": {"<digest>"}, "templates/{template}": {stock.Declaration},

@@ -313,6 +313,14 @@ func (o *agedOffice) askForReports() {
 			answers = append(answers, reports.Answer(o.names["report"], 1, nil))
 		}
 	}
+	own := &reports.Desk{Engine: o.office.Engine(), Pack: o.office.Pack, Now: o.now}
+	for _, title := range []string{"Biểu 1", "Biểu 2", "Biểu 3"} {
+		day := now.Format(time.DateOnly)
+		order := reports.Order{Title: title, Template: template, From: day, To: day}
+		id := testkit.Must(own.AddOwn(ctx, "Huệ", order, reports.FormSource{}))
+		testkit.Check(o.t, own.Send(ctx, "Huệ", id, testkit.Must(own.Open(ctx, id, "", 0)).Version, false))
+		o.names["own"] = id
+	}
 	save := engine.Save{Officer: "Huệ", Class: crdt.ClassRecords, Keeper: reports.Keeper, Changes: answers}
 	testkit.Must(o.office.Engine().Save(ctx, save))
 	for _, machines := range o.others.offices {

@@ -163,7 +163,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.newGifts).If(keepsHouseholds),
 		part.Wired(office, d.newScores),
 		part.Wired(office, d.newSchedule),
-		part.Plain(office, reportsapi.OfficePart),
+		part.Plain(office, func(env part.Env) part.Part { return reportsapi.OfficePart(env, d.erasures()) }),
 		part.Wired(office, d.newDuplicateReview),
 		part.Plain(office, dedupe.New),
 		part.Wired(office, d.redating),

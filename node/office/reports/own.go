@@ -3,6 +3,7 @@ package reports
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 	"strings"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
+	"github.com/vungxa/vungxa/node/records/views/subset"
 )
 
 // This file has an office's own forms: workbooks that it fills in for somebody else than its province. Their
@@ -26,8 +28,9 @@ var ownFiles = downlink.DeclareFiles("own_form_files", Keeper)
 // ownForms has the fields of requests that describe a form, under the same names.
 var ownForms = fields.Declare[struct {
 	fields.Collection
-	Source  fields.Text `field:"Nguon"` // see FormSource.String
-	Removed fields.Flag `field:"DaBo"`
+	Source  fields.Text   `field:"Nguon"` // see FormSource.String
+	Removed fields.Flag   `field:"DaBo"`
+	MadeMS  fields.Number `field:"LapLuc"` // when it was last made
 }]("own_forms", Keeper)
 
 // FormSource is the attachment that an own form was made of. It is empty for a file from elsewhere.
@@ -64,26 +67,29 @@ func (d *Desk) keepsOwnForms() bool {
 	return known && d.SaveIn == nil
 }
 
-// ownReports returns the own forms among some records, the newest first.
+// ownReports returns the own forms among some records with their answers, the newest first, except the erased ones.
 func (d *Desk) ownReports(records fields.Records) (all []*report, err error) {
 	if !d.keepsOwnForms() {
 		return nil, nil
 	}
 	stored, err := ownForms.List(records)
-	byID := map[string]*report{}
-	for _, record := range stored {
-		r := requested([]engine.Placed{record})
-		r.source, r.closed = sourceOf(record.Values), ownForms.Removed.Get(record.Values)
-		all, byID[r.id] = append(all, r), r
-	}
 	if err != nil {
 		return nil, err
 	}
-	err = records.EachPlaced(ownAnswers, func(record engine.Placed) error {
-		if a := readAnswer(record); byID[a.report] != nil {
-			p := byID[a.report].own()
-			p.answers, p.answeredMS = append(p.answers, a), max(p.answeredMS, a.atMS)
+	byID, ids := map[string]*report{}, map[string]bool{}
+	for _, record := range stored {
+		if r := requested([]engine.Placed{record}); !isErasedForm(record.Values) {
+			r.source, r.closed = sourceOf(record.Values), ownForms.Removed.Get(record.Values)
+			all, byID[r.id], ids[r.id] = append(all, r), r, true
 		}
+	}
+	if len(all) == 0 {
+		return nil, nil
+	}
+	err = selection{records: d.Engine, ids: ids}.EachPlaced(ownAnswers, func(record engine.Placed) error {
+		a := readAnswer(record)
+		p := byID[a.report].own()
+		p.answers, p.answeredMS = append(p.answers, a), max(p.answeredMS, a.atMS)
 		return nil
 	})
 	for _, r := range all {
@@ -95,25 +101,36 @@ func (d *Desk) ownReports(records fields.Records) (all []*report, err error) {
 	return all, err
 }
 
+func (d *Desk) only(id string) selection {
+	return selection{records: d.Engine, ids: map[string]bool{id: true}}
+}
+
 func (d *Desk) findOwn(id string) (*report, error) {
-	all, err := d.ownReports(selection{records: d.Engine, ids: map[string]bool{id: true}})
+	all, err := d.ownReports(d.only(id))
 	if err != nil || len(all) == 0 {
 		return nil, cmp.Or[error](err, errNoReport)
 	}
 	return all[0], nil
 }
 
-// OwnForms lists the office's own forms that the caller may see, without the removed ones.
-func (d *Desk) OwnForms(ctx context.Context) (list []Report, err error) {
-	all, err := d.shownOwn(ctx)
+// OwnForms lists the office's own forms that the caller may see, without the removed ones. Unless allYears is set, it
+// has those of the last thirteen months.
+func (d *Desk) OwnForms(ctx context.Context, allYears bool) (list []Report, err error) {
+	all, err := d.shownOwn(ctx, allYears)
 	for _, r := range all {
 		list = append(list, d.summary(r))
 	}
 	return list, err
 }
 
-func (d *Desk) shownOwn(ctx context.Context) (shown []*report, err error) {
-	all, err := d.ownReports(d.Engine)
+func (d *Desk) shownOwn(ctx context.Context, allYears bool) (shown []*report, err error) {
+	var records fields.Records = d.Engine
+	if !allYears {
+		since := d.Now().AddDate(0, -13, 0).UnixMilli()
+		recent := subset.Dated{Field: ownForms.MadeMS.Name(), FromMS: since, ToMS: math.MaxInt64}
+		records = fields.Candidates{Of: d.Engine, Subsets: []subset.Subset{recent}}
+	}
+	all, err := d.ownReports(records)
 	for _, r := range all {
 		if hidden, err := d.hides(ctx, r.source); err != nil {
 			return nil, err
@@ -160,6 +177,7 @@ func (s FormSource) read(ctx context.Context, from Engine) (*engine.View, error)
 }
 
 // checkSource refuses the file of a restricted record, because a form's copy of it reaches every machine unencrypted.
+// It also refuses an erased record, and one whose erasure isn't for good, which [Desk.FollowSources] wouldn't notice.
 func (d *Desk) checkSource(ctx context.Context, s FormSource) error {
 	if s == (FormSource{}) {
 		return nil
@@ -168,10 +186,11 @@ func (d *Desk) checkSource(ctx context.Context, s FormSource) error {
 	if err != nil {
 		return err
 	}
-	if c, _ := d.Pack().Collection(s.Collection); c.Confidential || c.IsSecret(v.Values) {
+	c, _ := d.Pack().Collection(s.Collection)
+	if c.Confidential || c.IsSecret(v.Values) || len(v.Erased) > 0 || c.Privacy.Reusable {
 		return node.Errorf(node.Forbidden,
-			"Tệp này hạn chế người xem nên không dùng làm biểu được. Hãy điền bằng Excel.",
-			"this file is restricted, so it can't become a form; fill it in with Excel")
+			"Tệp của hồ sơ này được bảo vệ nên không dùng làm biểu được. Hãy điền bằng Excel.",
+			"this record's files are protected, so they can't become forms; fill it in with Excel")
 	}
 	return nil
 }
@@ -190,8 +209,15 @@ func (d *Desk) AddOwn(ctx context.Context, officer string, o Order, source FormS
 		return "", err
 	}
 	r.id = ownPrefix + downlink.Digest([]byte(r.template + r.from + r.to + source.String() + r.title))[:12]
-	described := append(r.description(), ownForms.Source.Set(source.String()), ownForms.Removed.Set(false))
-	for _, change := range append(ownFiles.Pieces(template), ownForms.Put(r.id, described...)) {
+	if r.id, err = d.unerasedID(r.id); err != nil {
+		return "", err
+	}
+	// With the ID at its end, no other form shares the copy. It comes after the form, by which an erasure finds it.
+	copied := slices.Concat(template, []byte(r.id))
+	r.template = downlink.Digest(copied)
+	described := append(r.description(), ownForms.Source.Set(source.String()), ownForms.Removed.Set(false),
+		ownForms.MadeMS.Set(d.Now().UnixMilli()))
+	for _, change := range slices.Insert(ownFiles.Pieces(copied), 0, ownForms.Put(r.id, described...)) {
 		if err := d.saveAtOffice(ctx, officer, r, change); err != nil {
 			return "", err
 		}

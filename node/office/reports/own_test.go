@@ -3,15 +3,20 @@ package reports_test
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/xuri/excelize/v2"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/feature/auth"
+	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/office/reports/stock"
+	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/testkit"
 )
@@ -33,7 +38,7 @@ func (w *apart) adopt(p peer, sketch string, source reports.FormSource) (err err
 
 func (w *apart) wantOwnForms(p peer, n int) {
 	w.Helper()
-	if all := must(p.OwnForms(w.Context())); len(all) != n {
+	if all := must(p.OwnForms(w.Context(), false)); len(all) != n {
 		w.Errorf("got %d forms, want %d", len(all), n)
 	}
 }
@@ -122,4 +127,98 @@ func TestAnOwnFormTellsNothingOfARestrictedRecord(t *testing.T) {
 	w.a.Sees = func(context.Context, string, map[string]any) bool { return false } // It was restricted afterwards.
 	w.wantOwnForms(w.a, 0)
 	wantCode(t, w.a.AdmitOwn(t.Context(), w.id), node.NotFound)
+}
+
+func (w *apart) eraser(p peer) *erasures.Service {
+	env := part.Env{Unfiltered: p.node.Engine, Now: w.nodes.Now, Pack: p.Pack}
+	return erasures.New(erasures.Config{Env: env, LoadedPack: p.Pack(), Device: p.node.ID})
+}
+
+// follow syncs, and does what the loops of all machines do.
+func (w *apart) follow() {
+	w.meet()
+	check(w.a.FollowSources(w.Context(), w.a.node, w.eraser(w.a)))
+	w.meet()
+	for _, p := range []peer{w.a, w.b, w.hub} {
+		check(w.eraser(p).Apply(w.Context()))
+	}
+	check(w.b.FollowSources(w.Context(), w.b.node, w.eraser(w.b)))
+}
+
+// ownHistory returns all that a machine holds of own forms, including overwritten values.
+func (p peer) ownHistory() (all string) {
+	for _, collection := range []string{"own_forms", "own_form_files", "own_form_answers"} {
+		check(p.node.EachPlaced(collection, func(r engine.Placed) error {
+			all += fmt.Sprint(r.Values, must(p.node.EverWritten(collection, r.ID)))
+			return nil
+		}))
+	}
+	return all
+}
+
+func TestAnOwnFormIsErasedEverywhereOnceItsSourceIsRestrictedOrErased(t *testing.T) {
+	for name, withdraw := range map[string]func(*apart, crdt.RecordID){
+		"restricted": func(w *apart, id crdt.RecordID) {
+			w.a.node.Write(engine.Change{Collection: "petitions", Record: &id, Values: map[string]any{"HanChe": true}})
+		},
+		"erased": func(w *apart, id crdt.RecordID) {
+			by, ids := auth.Officer{ID: "lan"}, []crdt.RecordID{id}
+			check(w.eraser(w.a).OrderAll(w.Context(), by, "Theo đơn", "petitions", ids, []string{"NoiDung"}))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newApart(t)
+			source := w.a.add("petitions", map[string]any{"NoiDung": "Mẫu"})
+			w.meet()
+			withdraw(w, must(crdt.ParseRecordID(source.Record)))
+			check(w.adopt(w.b, departmentForm, source))
+			w.submit(w.b, "B3=Bí Mật|D3=4")
+			w.nodes.Sync(w.b.node, w.a.node)
+			w.submit(w.b, "B3=Bí Mật|D3=5") // It arrives after the first order.
+			w.enter(w.b, "B3=Bí Mật|D3=6")
+			check(w.a.FollowSources(t.Context(), w.a.node, w.eraser(w.a)))
+			w.follow()
+			for _, p := range []peer{w.a, w.b, w.hub} {
+				for _, text := range []string{"Bí Mật", "Biểu của Sở", "UEsDB"} { // A workbook begins so in base64.
+					if strings.Contains(p.ownHistory(), text) {
+						t.Errorf("a machine still holds %q", text)
+					}
+				}
+			}
+			if draft, _, err := w.b.node.Draft(":reports", w.id); draft != nil || err != nil {
+				t.Errorf("the draft is %s, %v", draft, err)
+			}
+			w.wantOwnForms(w.b, 0)
+			wantCode(t, w.adopt(w.b, departmentForm, source), node.Forbidden)
+		})
+	}
+}
+
+func TestErasingAnOwnFormLeavesOthersOfItsWorkbookAndAllowsANewOne(t *testing.T) {
+	w := newApart(t)
+	source := w.a.add("petitions", map[string]any{"NoiDung": "Mẫu"})
+	restrict := func(on bool) {
+		id := must(crdt.ParseRecordID(source.Record))
+		w.a.node.Write(engine.Change{Collection: "petitions", Record: &id, Values: map[string]any{"HanChe": on}})
+	}
+	check(w.adopt(w.a, departmentForm, source))
+	check(w.adopt(w.a, departmentForm, reports.FormSource{}))
+	restrict(true)
+	w.follow()
+	w.submit(w.b, "B3=Nà Một|D3=4")
+	restrict(false)
+	check(w.adopt(w.a, departmentForm, source))
+	w.follow()
+	w.submit(w.b, "B3=Nà Một|D3=4")
+	w.wantOwnForms(w.b, 2)
+}
+
+func TestOwnFormsOfEarlierYearsAreListedOnRequest(t *testing.T) {
+	w := newApart(t)
+	check(w.adopt(w.a, departmentForm, reports.FormSource{}))
+	w.nodes.Advance(testkit.Start.AddDate(0, 14, 0).Sub(testkit.Start))
+	w.wantOwnForms(w.a, 0)
+	if all := must(w.a.OwnForms(t.Context(), true)); len(all) != 1 {
+		t.Errorf("all years have %d forms", len(all))
+	}
 }

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"bytes"
 	"context"
 
 	"github.com/vungxa/vungxa/node/office/reports/form"
@@ -18,7 +19,8 @@ func (d *Desk) content(ctx context.Context, r *report) (content []byte, err erro
 		return stock.Disaster()
 	}
 	if r.isOwn() {
-		return ownFiles.Read(ctx, d.Engine, r.own().scope, r.template, form.MaxBytes)
+		content, err = ownFiles.Read(ctx, d.Engine, r.own().scope, r.template, form.MaxBytes+len(r.id))
+		return bytes.TrimSuffix(content, []byte(r.id)), err
 	}
 	return forms.Read(ctx, d.Engine, r.own().scope, r.template, form.MaxBytes)
 }

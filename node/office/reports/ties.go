@@ -135,7 +135,7 @@ func isStock(template []byte, f *form.Form) bool {
 // has most of the same rows and columns gives its choices as proposals.
 func (d *Desk) earlierTies(ctx context.Context, f *form.Form) (ties []sources.Tie, title string, err error) {
 	all, err := d.all()
-	own, errOwn := d.shownOwn(ctx)
+	own, errOwn := d.shownOwn(ctx, false)
 	all, err = append(all, own...), cmp.Or(err, errOwn)
 	slices.SortStableFunc(all, func(a, b *report) int {
 		return cmp.Or(cmp.Compare(b.askedMS, a.askedMS), cmp.Compare(b.to, a.to))

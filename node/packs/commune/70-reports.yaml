@@ -224,9 +224,10 @@ collections:
       - {id: 12, name: CachDien, label: {vi: Cách điền đã xác nhận, en: Confirmed ties}, type: list, max: 8000}
       - {id: 30, name: Nguon, label: {vi: Tệp đính kèm gốc, en: Its attachment}, type: text, max: 300}
       - {id: 31, name: DaBo, label: {vi: Đã bỏ, en: Removed}, type: bool}
+      - {id: 32, name: LapLuc, label: {vi: Lập lúc, en: Made at}, type: datetime, sortable: true}
     sections:
       - {label: {vi: Biểu, en: Form},
-         fields: [Ma, Ten, Mau, Sua, Loai, Tu, Den, CachDien, Nguon, DaBo]}
+         fields: [Ma, Ten, Mau, Sua, Loai, Tu, Den, CachDien, Nguon, DaBo, LapLuc]}
 
   - id: own_form_answers
     label: {vi: Số liệu của biểu xã tự điền, en: Values of the office's own forms}

@@ -32,6 +32,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
+	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/records/checkpoints/erasure"
 	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -273,6 +274,7 @@ func (s *Service) encode(t Target) (string, error) {
 // records that the program keeps aren't exempt, since their readable values must go once they are encrypted.
 func mayErase(c *schema.Collection) bool {
 	return c.ID == centreCopies || c.ID == provinceDocuments || c.ID == closedbooks.Collection || c.ID == hamletForms ||
+		slices.Contains(reports.OwnCollections(), c.ID) ||
 		(c.Erasable() || c.Secret != nil) && c.Privacy.Keep != schema.KeepForever
 }
 

@@ -24,8 +24,14 @@ func (h Handlers) officeRoutes() []route.Route {
 	)
 }
 
-func (h Handlers) ownForms(ctx context.Context, _ route.Caller, _ *struct{}) (jsontype.List[reports.Report], error) {
-	return h.desk().OwnForms(ctx)
+type ownFormsInput struct {
+	All bool `query:"all" doc:"Also those that were made more than thirteen months ago."`
+}
+
+func (h Handlers) ownForms(
+	ctx context.Context, _ route.Caller, in *ownFormsInput,
+) (jsontype.List[reports.Report], error) {
+	return h.desk().OwnForms(ctx, in.All)
 }
 
 type ownFormOrder struct {

@@ -9,10 +9,11 @@ import (
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/office/people/damages"
 	"github.com/vungxa/vungxa/node/office/reports"
+	"github.com/vungxa/vungxa/node/privacy/erasures"
 )
 
 // OfficePart recounts an office's reports when their records change, and asks about those that were made apart.
-func OfficePart(env part.Env) part.Part {
+func OfficePart(env part.Env, eraser reports.Eraser) part.Part {
 	desk := &reports.Desk{Engine: env.Unfiltered, Pack: env.Pack, Now: env.Now}
 	var again time.Duration
 	recount := loop.Loop{
@@ -26,6 +27,15 @@ func OfficePart(env part.Env) part.Part {
 			return err
 		},
 	}
+	follow := loop.Loop{
+		Name: "reports.follow", Watch: append(reports.OwnCollections(), erasures.Collection), Every: time.Hour,
+		Run: func(ctx context.Context) error { return desk.FollowSources(ctx, env.Unfiltered, eraser) },
+	}
+	for _, c := range env.Pack().Collections {
+		if c.Secret != nil {
+			follow.Watch = append(follow.Watch, c.ID)
+		}
+	}
 	rules := []findings.Rule{desk.Findings(env.Unfiltered)}
-	return part.Part{Name: "reports", Findings: rules, Loops: []loop.Loop{recount}}
+	return part.Part{Name: "reports", Findings: rules, Loops: []loop.Loop{recount, follow}}
 }
