@@ -1,7 +1,6 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Field } from '../../base/api/types'
 import type { FakeApi } from '../../testkit/calls'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
@@ -13,7 +12,7 @@ const report = { id: 'own-1', title: 'Biểu 1/SNN', own: true, closed: false } 
 const Actions = ({ of = report }) => <OwnActions report={of} editing={false} change={useReportChange(of.id)} />
 
 const toDocuments = field('TuVanBan', 'text', {
-  link: { to: 'documents', label: boats.label, asks: [] } as Field['link'],
+  link: { to: 'documents', label: boats.label, asks: [], counts: false },
 })
 const withReplies = { ...schema, collections: [{ ...boats, id: 'outgoing', fields: [toDocuments] }] }
 

@@ -90,11 +90,13 @@ function AttachDialog({ report: { id, title, source }, close }: { report: Report
   const found = useSearchPage(outgoing, { filters: [{ field: 'TrangThai', op: 'eq', value: 'draft' }], limit: 100 })
   const drafts = found.data?.items ?? []
   const [picked, setPicked] = useState<string>()
-  const chosen = picked ?? drafts.find((draft) => link && draft.values[link] === source?.record)?.id ?? ''
+  const chosen = picked ?? drafts.find((draft) => link && draft.values[link] === source.record)?.id ?? ''
   const makeReply = async () => {
     const recent = precedents?.recent ?? []
-    const ofSource = link &&
-      source && { ...openingFor(await api.record(source.collection, source.record)), [link]: source.record }
+    const ofSource = link && {
+      ...openingFor(await api.record(source.collection, source.record)),
+      [link]: source.record,
+    }
     const given: Values = { Loai: letter, TrichYeu: title, ...signersOf(recent, precedents?.office)[0], ...ofSource }
     const values = { ...given, KyHieu: symbolFor(textIn(given, 'Loai'), '', recent, schema) }
     const reply = await once(values, (key) => api.create(outgoing, values, key))
