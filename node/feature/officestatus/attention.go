@@ -26,7 +26,7 @@ type AttentionItem struct {
 	Text    node.Text `json:"text"`
 	Advice  node.Text `json:"advice"`
 
-	Value      int    `json:"value,omitempty" doc:"The number in its text, or how far an unusual count is from the usual."`
+	Value      int    `json:"value,omitempty" doc:"The number in its text, or how far a count is from the usual."`
 	Records    string `json:"records,omitempty" doc:"The address of the page that lists what was counted."`
 	Machine    string `json:"machine,omitempty" doc:"The name of the machine that it is about."`
 	Subject    string `json:"subject,omitempty" doc:"The ID of the report, or of the commune's copy of the directive."`

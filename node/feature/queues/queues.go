@@ -12,6 +12,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -94,6 +95,11 @@ func Old(
 	}
 	cutoffs, old := map[moment]int64{}, map[string][]Item{} // The items are by collection.
 	add := func(item Item) {
+		if code, isCommune := strings.CutPrefix(string(item.Scope), "c/"); isCommune {
+			if _, works := offices[item.Scope]; !works { // What a merged commune has left is its successor's.
+				item.Scope = crdt.Scope("c/" + pack.Successors.Communes.Successor(code))
+			}
+		}
 		office, known := offices[item.Scope]
 		if !known || item.SinceMS <= 0 || item.DueMS != 0 && item.DueMS < office.AsOf.UnixMilli() {
 			return
@@ -127,7 +133,8 @@ func Old(
 		slices.SortFunc(items, func(a, b Item) int {
 			return cmp.Or(cmp.Compare(a.SinceMS, b.SinceMS), bytes.Compare(a.Record[:], b.Record[:]))
 		})
-		all[at.scope] = append(all[at.scope], Backlog{items[0].Queue, len(items), items[0].SinceMS, items[0].UntilMS, items})
+		oldest := items[0]
+		all[at.scope] = append(all[at.scope], Backlog{oldest.Queue, len(items), oldest.SinceMS, oldest.UntilMS, items})
 	}
 	return all, errors.Join(errs...)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/deadline"
+	"github.com/vungxa/vungxa/node/base/places/succession"
 	"github.com/vungxa/vungxa/node/base/trouble"
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/feature/part"
@@ -89,6 +90,20 @@ func TestANewQueueIsNamedOnceItsOldestItemWasTooOldAtTheLastSync(t *testing.T) {
 	}
 	since = nil
 	p.wantBacklogs("when it is empty")
+}
+
+func TestWhatAMergedCommuneHasLeftWaitsAtItsSuccessor(t *testing.T) {
+	p := withQueues(t, func(_ context.Context, add func(queues.Item)) error {
+		q := queues.Queue{ID: "ferries", Days: 5, Name: node.Text{EN: "Unchecked ferries"}}
+		add(queues.Item{Queue: q, Scope: downlink.ScopeOf(otherCommune), SinceMS: testkit.Start.UnixMilli()})
+		return nil
+	})
+	p.syncAfter(2 * week)
+	p.wantBacklogs("before the merger")
+	pack, merger := *p.Pack(), succession.Change{Merged: []string{otherCommune}, Into: testkit.Commune}
+	pack.Successors.Communes = succession.On("2026-01-01", []succession.Change{merger}, strings.ToUpper)
+	p.Pack = func() *schema.Pack { return &pack }
+	p.wantBacklogs("after it", "Unchecked ferries for over 5 working days: 1, the oldest for 14 days")
 }
 
 func TestDaysOffDoNotAgeAQueue(t *testing.T) {

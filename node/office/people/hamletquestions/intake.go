@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/base/loop"
@@ -136,11 +137,17 @@ func (in *Intake) Offered(from hamletforms.Sender) (offers []Offer, more int, er
 	})
 	offers, size := []Offer{}, 0
 	for i, id := range ids {
-		r, _, err := in.request(from, id.String())
+		r, hamlet, err := in.request(from, id.String())
 		if err != nil {
 			return nil, 0, err
 		}
 		offer := offerOf(r)
+		isJoined := func(other string) bool {
+			return other != hamlet && mergers.Successor(other) == mergers.Successor(hamlet)
+		}
+		if len(r.Questions) > 0 && slices.ContainsFunc(r.Hamlets, isJoined) { // Each part has a row of its own.
+			offer.Text = strings.TrimSpace("Chỉ tính phần " + mergers.OwnName(hamlet, hamlet) + " cũ.\n" + offer.Text)
+		}
 		encoded, err := json.Marshal(offer)
 		if size += len(encoded); err != nil || i == mostOffers || size > mostOfferBytes {
 			return offers, len(ids) - i, err

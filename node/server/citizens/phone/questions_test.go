@@ -372,6 +372,12 @@ func TestMergedHamletsKeepTheirRequestsAndCountOnce(t *testing.T) {
 	p.pack.Successors.HamletsOf = map[string]*succession.Map{commune: succession.On("2027-01-01", merger, strings.Clone)}
 	p.wantRequests(goodSlip, both, theirs)
 	p.wantRequests(otherSlip, both, theirs)
+	for _, offer := range p.slipOf(otherSlip).Questions {
+		want := offer.ID == hamletquestions.FormPrefix+both
+		if got := strings.HasPrefix(offer.Text, "Chỉ tính phần "+otherHamlet+" cũ."); got != want {
+			t.Errorf("the head is told to count only his part: %t, want %t", got, want)
+		}
+	}
 	p.want("its own part", p.send(2, counted(both, ownHamlet, "5")), accepted)
 	p.want("written with the old slip", p.send(3, counted(both, otherHamlet, "4", idOf(1))), accepted)
 	p.want("for the merged hamlet", p.send(4, counted(theirs, ownHamlet, "6")), accepted)

@@ -121,9 +121,11 @@ export function HamletAnswers({ id, offer, writes }: OfferProps & { writes: bool
           {offer.is_new && <b>{t('reports.hamlets.news', { n })}</b>}
           {opened && n === 0 && <b>{t('reports.hamlets.same')}</b>}
           {offer.requests.map((request) => (
-            <Link key={request.id} to={hamletQuestionsPaths.request(request.id)}>
-              {t('reports.hamlets.asked', { title: request.title })}
-            </Link>
+            <span key={request.id}>
+              <Link to={hamletQuestionsPaths.request(request.id)}>
+                {t('reports.hamlets.asked', { title: request.title })}
+              </Link>
+            </span>
           ))}
           {writes && n > 0 && (
             <Button variant="default" onClick={() => navigate(`${address}?answers`, { replace: true })}>

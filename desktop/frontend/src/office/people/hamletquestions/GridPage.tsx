@@ -152,6 +152,7 @@ export function GridPage({ grid }: { grid: Grid }) {
       <Table
         pageKeys
         allRows
+        className={css.grid}
         steady={request.id}
         label={t('hamletQuestions.title')}
         columns={[...columns, { id: 'step', header: '', kind: 'actions', cell: step }]}
