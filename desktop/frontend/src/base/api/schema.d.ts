@@ -2241,6 +2241,94 @@ export interface paths {
 		patch?: never;
 		trace?: never;
 	};
+	"/api/v0/hamlet-questions": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		/**
+		 * What the hamlets were asked, the newest first.
+		 * @description Needs the right read.
+		 */
+		get: operations["hamlet-requests"];
+		put?: never;
+		/**
+		 * Ask some hamlets, or send them a notice.
+		 * @description Needs the right write.
+		 */
+		post: operations["ask-hamlets"];
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
+	"/api/v0/hamlet-questions-waiting": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		/**
+		 * The open requests that are due, or have differing answers.
+		 * @description Needs the right read.
+		 */
+		get: operations["waiting-hamlet-requests"];
+		put?: never;
+		post?: never;
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
+	"/api/v0/hamlet-questions/{id}": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		/**
+		 * A request with each hamlet's answers, and their totals.
+		 * @description Needs the right read.
+		 */
+		get: operations["hamlet-grid"];
+		put?: never;
+		/**
+		 * Close or withdraw a request for good, or take back an answer that was typed in.
+		 * @description Needs the right write.
+		 */
+		post: operations["change-hamlet-request"];
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
+	"/api/v0/hamlet-questions/{id}/answers": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		get?: never;
+		put?: never;
+		/**
+		 * Type in a hamlet's answer.
+		 * @description Needs the right write.
+		 */
+		post: operations["answer-for-hamlet"];
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
 	"/api/v0/hamlet-slips": {
 		parameters: {
 			query?: never;
@@ -4185,6 +4273,50 @@ export interface paths {
 		patch?: never;
 		trace?: never;
 	};
+	"/api/v0/own-forms": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		/**
+		 * The workbooks that the office fills in for others than its province, the newest first.
+		 * @description Needs the right read.
+		 */
+		get: operations["own-forms"];
+		put?: never;
+		/**
+		 * Make a workbook a form of the office. The routes of a report open and fill it.
+		 * @description Needs the right write.
+		 */
+		post: operations["add-own-form"];
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
+	"/api/v0/own-forms/{id}/removed": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		get?: never;
+		/**
+		 * Take a form off the list, or put it back.
+		 * @description Needs the right write.
+		 */
+		put: operations["remove-own-form"];
+		post?: never;
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
 	"/api/v0/people/search": {
 		parameters: {
 			query?: never;
@@ -6085,6 +6217,26 @@ export interface paths {
 		patch?: never;
 		trace?: never;
 	};
+	"/api/v0/reports/{id}/questions": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		/**
+		 * What the hamlets could be asked in order to fill the report's empty cells.
+		 * @description Needs the right read.
+		 */
+		get: operations["report-questions"];
+		put?: never;
+		post?: never;
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
 	"/api/v0/reports/{id}/remind": {
 		parameters: {
 			query?: never;
@@ -7819,6 +7971,8 @@ export interface components {
 			 * @description The lower, the more urgent.
 			 */
 			rank: number;
+			/** @description The address of the page that lists what was counted. */
+			records?: string;
 			/**
 			 * Format: int64
 			 * @description The last reminder.
@@ -7838,10 +7992,10 @@ export interface components {
 			subject?: string;
 			text: components["schemas"]["Text"];
 			/** @enum {string} */
-			topic: "machine" | "office" | "urgent" | "report" | "directive" | "deleted" | "calendar";
+			topic: "machine" | "office" | "urgent" | "report" | "directive" | "queue" | "deleted" | "calendar" | "counts" | "access";
 			/**
 			 * Format: int64
-			 * @description The number in its text.
+			 * @description The number in its text, or how far a count is from the usual.
 			 */
 			value?: number;
 		};
@@ -9874,8 +10028,12 @@ export interface components {
 			};
 			/** @description Take the workbook although it names another period or unit. */
 			confirmed?: boolean;
+			/** @description Instead: decide about this version of the hamlets' answers. */
+			offer?: string;
 			/** @description A cell that the program fills again. */
 			reset?: string;
+			/** @description The cells that get the hamlets' answers. */
+			take?: string[] | null;
 			/** @description Instead: take the household list's numbers. */
 			take_list?: boolean;
 			/** @description Instead: the form as it was filled in with Excel. */
@@ -10070,6 +10228,12 @@ export interface components {
 			/** @description The main machines first. An administrator has to choose. */
 			rivals?: components["schemas"]["RivalMachine"][] | null;
 		};
+		FormSource: {
+			collection: string;
+			/** @description Its hash. */
+			file: string;
+			record: string;
+		};
 		FoundProcedure: {
 			code: string;
 			field: string;
@@ -10128,11 +10292,38 @@ export interface components {
 			statuses: string[];
 		};
 		Hamlet: {
-			label: string;
-			name: string;
-			/** @description The register doesn't take it, so it isn't among the values. */
-			unfit?: boolean;
-			value: string;
+			id: string;
+			/** @description It arrived after the request was closed. */
+			late?: boolean;
+			/** @description Who typed it in. An answer from a phone has none. */
+			officer?: string;
+			/** Format: int64 */
+			received_ms: number;
+			/** @description By the question's key. A question that was left out has none. */
+			values: {
+				[key: string]: string;
+			};
+		};
+		HamletAnswerEntry: {
+			/** @description Its code, as the grid's row has it. */
+			hamlet: string;
+			/** @description The answers that she saw, which it replaces. */
+			seen?: string[] | null;
+			/** @description By the question's key. A notice has none. */
+			values?: {
+				[key: string]: string;
+			};
+		};
+		HamletCell: {
+			/** @description Answers differ, so the value is unknown until an officer settles it. */
+			differs?: boolean;
+			/**
+			 * Format: double
+			 * @description The value of a question for a number.
+			 */
+			number?: number;
+			/** @description As it is stored. None if it is unknown, which is never 0. */
+			value?: string;
 		};
 		HamletDanger: {
 			commune: string;
@@ -10269,7 +10460,7 @@ export interface components {
 		HamletFormDetails: {
 			/** @description The listed record is that of a form which it corrects. */
 			amends?: boolean;
-			answers: components["schemas"]["Hamlet"][];
+			answers: components["schemas"]["HamletFormLine"][];
 			/** @description It replaces an earlier form. */
 			corrects?: boolean;
 			/** @description The name of its kind. */
@@ -10331,7 +10522,7 @@ export interface components {
 			 * @description While it waits: how many answers the register doesn't take.
 			 */
 			unfit?: number;
-			/** @description What is proposed for the listed record. Null empties a field. */
+			/** @description Proposed for the listed record. Null empties a field. */
 			update?: {
 				[key: string]: unknown;
 			};
@@ -10344,6 +10535,13 @@ export interface components {
 			 * @description By the phone's clock, which may be wrong.
 			 */
 			written_ms: number;
+		};
+		HamletFormLine: {
+			label: string;
+			name: string;
+			/** @description The register doesn't take it, so it isn't among the values. */
+			unfit?: boolean;
+			value: string;
 		};
 		HamletFormList: {
 			/** @description How many the search finds in each state. */
@@ -10368,6 +10566,18 @@ export interface components {
 			state?: "waiting" | "entered" | "returned";
 			/** @description Words of its hamlet or answers; accents are ignored. */
 			text?: string;
+		};
+		HamletGrid: {
+			/**
+			 * Format: int64
+			 * @description How many hamlets have answered.
+			 */
+			answered: number;
+			request: components["schemas"]["HamletRequest"];
+			/** @description One for each hamlet that was asked. */
+			rows: components["schemas"]["HamletRow"][];
+			/** @description One for each question. */
+			totals: components["schemas"]["HamletTotal"][];
 		};
 		HamletOutcome: {
 			/**
@@ -10417,9 +10627,87 @@ export interface components {
 		HamletPhonesRequest: {
 			on: boolean;
 		};
+		HamletQuestion: {
+			/** @description The node sets it: 1 for the first question, and so on. */
+			key?: string;
+			/** @enum {string} */
+			kind: "number" | "yesno" | "text";
+			label?: string;
+			/** @description Where the answers go in the report. No phone gets it. */
+			place?: string;
+			unit?: string;
+		};
+		HamletRequest: {
+			/** Format: int64 */
+			asked_ms: number;
+			/** @description A withdrawn request is closed too. */
+			closed: boolean;
+			/** Format: int64 */
+			due_ms?: number;
+			/** @description Their codes on the day of asking. */
+			hamlets: string[];
+			id: string;
+			officer: string;
+			questions: components["schemas"]["HamletQuestion"][];
+			/** @description The report that it was asked for. No phone gets it. */
+			report?: string;
+			text: string;
+			title: string;
+			withdrawn: boolean;
+		};
+		HamletRequestAction: {
+			/** @enum {string} */
+			action: "close" | "withdraw" | "take_back";
+			/** @description For take_back. */
+			answer?: string;
+		};
+		HamletRequestLine: {
+			/** Format: int64 */
+			answered: number;
+			/** Format: int64 */
+			asked_ms: number;
+			closed: boolean;
+			/** @description Some hamlet's answers differ. */
+			differs: boolean;
+			/** Format: int64 */
+			due_ms?: number;
+			/** Format: int64 */
+			hamlets: number;
+			id: string;
+			notice: boolean;
+			title: string;
+			withdrawn: boolean;
+		};
+		HamletRequestSaved: {
+			id: string;
+		};
+		HamletRequests: {
+			items: components["schemas"]["HamletRequestLine"][];
+			/** @description The cursor of the older ones. */
+			next?: string;
+		};
 		HamletReturn: {
 			/** @enum {string} */
 			reason: "duplicate" | "unclear" | "elsewhere" | "call";
+		};
+		HamletRow: {
+			/** @description Those that nothing replaces, oldest first. */
+			answers: components["schemas"]["Hamlet"][];
+			/** @description One for each question. */
+			cells: components["schemas"]["HamletCell"][];
+			/** @description Its code. */
+			hamlet: string;
+			name: string;
+			/** @enum {string} */
+			obstacle?: "no_phones" | "no_slip" | "not_sent" | "unconfirmed" | "not_shown";
+			/**
+			 * Format: int64
+			 * @description When its head first opened the request.
+			 */
+			opened_ms?: number;
+			/** @description Oldest first. */
+			replaced: components["schemas"]["Hamlet"][];
+			telephone?: string;
 		};
 		HamletSlip: {
 			/** @description The province has the slip as it is now. */
@@ -10445,6 +10733,20 @@ export interface components {
 			phones_on: boolean;
 			/** @description The newest first. */
 			slips: components["schemas"]["HamletSlip"][];
+		};
+		HamletTotal: {
+			/** @description Some hamlet has none. */
+			at_least: boolean;
+			/**
+			 * Format: int64
+			 * @description How many hamlets have a value.
+			 */
+			hamlets: number;
+			/**
+			 * Format: double
+			 * @description Of the numbers, or how many have said yes. It means nothing without hamlets.
+			 */
+			sum: number;
 		};
 		HandBackCommune: {
 			code: string;
@@ -12220,6 +12522,19 @@ export interface components {
 			/** @description A drive, or an existing directory on another disk. */
 			path: string;
 		};
+		NewHamletRequest: {
+			/**
+			 * Format: int64
+			 * @description A notice needs none.
+			 */
+			due_ms?: number;
+			/** @description Their codes. */
+			hamlets: string[] | null;
+			questions?: components["schemas"]["HamletQuestion"][] | null;
+			report?: string;
+			text?: string;
+			title: string;
+		};
 		NewHandout: {
 			/** @enum {string} */
 			from: "households" | "residents" | "damages";
@@ -13378,6 +13693,14 @@ export interface components {
 			 * @enum {string}
 			 */
 			verdict: "usual" | "outside" | "run" | "few" | "short" | "incomplete";
+		};
+		OwnFormOrder: {
+			from: string;
+			source?: components["schemas"]["FormSource"];
+			ties?: components["schemas"]["Tie"][] | null;
+			title: string;
+			to: string;
+			workbook: string;
 		};
 		PDFCheck: {
 			/**
@@ -15511,6 +15834,9 @@ export interface components {
 			/** Format: int64 */
 			total: number;
 		};
+		RemoveOwnInputBody: {
+			removed: boolean;
+		};
 		Reopening: {
 			/** @description The values with which it does so. */
 			codes: string[];
@@ -15580,6 +15906,8 @@ export interface components {
 			 * @description Communes that owe an answer; at an office, 0 or 1.
 			 */
 			missing: number;
+			/** @description The office's form, which isn't sent. Removing closes it. */
+			own?: boolean;
 			/**
 			 * Format: int64
 			 * @description 0: no reminder is unanswered.
@@ -15590,6 +15918,7 @@ export interface components {
 			 * @description Of the latest answer; 0: none.
 			 */
 			sent_ms: number;
+			source?: components["schemas"]["FormSource"];
 			title: string;
 			to: string;
 		};
@@ -15599,6 +15928,10 @@ export interface components {
 			by?: string;
 			/** @description Some of it isn't known to be acknowledged. */
 			waiting: boolean;
+		};
+		ReportAsking: {
+			id: string;
+			title: string;
 		};
 		ReportBegun: {
 			id: string;
@@ -15731,6 +16064,22 @@ export interface components {
 		ReportLostInputBody: {
 			lost: boolean;
 		};
+		ReportOffer: {
+			cells: components["schemas"]["ReportOffered"][];
+			/** @description Nobody at this machine has decided about some of the cells. */
+			is_new: boolean;
+			requests: components["schemas"]["ReportAsking"][];
+			/** @description Taking the answers needs it. */
+			version: string;
+		};
+		ReportOffered: {
+			name: string;
+			now: string;
+			offered: string;
+			/** @description False if the cell may hold an officer's own number, or a register's. */
+			proposed: boolean;
+			ref: string;
+		};
 		ReportOrder: {
 			/** @description None: all. */
 			communes?: string[] | null;
@@ -15775,6 +16124,8 @@ export interface components {
 			findings?: components["schemas"]["ReportFinding"][] | null;
 			/** @description In Vietnamese: what the form lacks, and how it counts. */
 			footnotes?: string[] | null;
+			/** @description At the office, if the hamlets were asked for it. */
+			hamlets?: components["schemas"]["ReportOffer"];
 			/** @description At the office: counts that have changed since it was sent. */
 			later?: components["schemas"]["ReportLaterCount"][] | null;
 			/**
@@ -15828,6 +16179,13 @@ export interface components {
 			withheld?: components["schemas"]["ReportWithheld"][] | null;
 			/** @description Formulas for which a total shows nothing. */
 			without_total?: components["schemas"]["ReportWithheld"][] | null;
+		};
+		ReportQuestion: {
+			/** @description It fills each hamlet's row, and not one cell with their sum. */
+			by_hamlet?: boolean;
+			label: string;
+			place: string;
+			unit?: string;
 		};
 		ReportRange: {
 			high: string;
@@ -15910,7 +16268,8 @@ export interface components {
 			trial?: string;
 		};
 		ReportTrial: {
-			commune: string;
+			/** @description An office counts in its own records. */
+			commune?: string;
 			/** @description Left out: the template's period, or this month. */
 			from?: string;
 			to?: string;
@@ -22854,6 +23213,203 @@ export interface operations {
 			};
 		};
 	};
+	"hamlet-requests": {
+		parameters: {
+			query?: {
+				cursor?: string;
+			};
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		requestBody?: never;
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["HamletRequests"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"ask-hamlets": {
+		parameters: {
+			query?: never;
+			header?: {
+				/** @description A random text. A request that is repeated with it creates nothing and returns what the first one created. The same key with another body is a conflict. */
+				"Idempotency-Key"?: string;
+			};
+			path?: never;
+			cookie?: never;
+		};
+		requestBody: {
+			content: {
+				"application/json": components["schemas"]["NewHamletRequest"];
+			};
+		};
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["HamletRequestSaved"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"waiting-hamlet-requests": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		requestBody?: never;
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["HamletRequests"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"hamlet-grid": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path: {
+				id: string;
+			};
+			cookie?: never;
+		};
+		requestBody?: never;
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["HamletGrid"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"change-hamlet-request": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path: {
+				id: string;
+			};
+			cookie?: never;
+		};
+		requestBody: {
+			content: {
+				"application/json": components["schemas"]["HamletRequestAction"];
+			};
+		};
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["HamletRequestSaved"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"answer-for-hamlet": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path: {
+				id: string;
+			};
+			cookie?: never;
+		};
+		requestBody: {
+			content: {
+				"application/json": components["schemas"]["HamletAnswerEntry"];
+			};
+		};
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["HamletRequestSaved"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
 	"hamlet-slips": {
 		parameters: {
 			query?: never;
@@ -26630,6 +27186,106 @@ export interface operations {
 			};
 		};
 	};
+	"own-forms": {
+		parameters: {
+			query?: {
+				/** @description Also those that were made more than thirteen months ago. */
+				all?: boolean;
+			};
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		requestBody?: never;
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["Report"][];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"add-own-form": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		requestBody: {
+			content: {
+				"application/json": components["schemas"]["OwnFormOrder"];
+			};
+		};
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["ReportBegun"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"remove-own-form": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path: {
+				id: string;
+			};
+			cookie?: never;
+		};
+		requestBody: {
+			content: {
+				"application/json": components["schemas"]["RemoveOwnInputBody"];
+			};
+		};
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["ReportPage"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
 	"people-by-body": {
 		parameters: {
 			query?: never;
@@ -30200,6 +30856,37 @@ export interface operations {
 				};
 				content: {
 					"application/json": components["schemas"]["ReliefList"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"report-questions": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path: {
+				id: string;
+			};
+			cookie?: never;
+		};
+		requestBody?: never;
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["ReportQuestion"][];
 				};
 			};
 			/** @description A problem */
