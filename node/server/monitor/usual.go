@@ -242,6 +242,10 @@ func (w *weeklyCounts) lineOf(commune string, e overview.Episode) line {
 	item := officestatus.NewItem(code, level.Province, id, "", int(d.Excess()))
 	item.Text, item.Records = w.sentence(d), w.page(commune, d)
 	item.SinceMS = w.firstMS + int64(d.From)*weekMS
+	if e.Last > d.To { // Otherwise a trouble that goes on would look finished.
+		item.Text = node.Textf("%s. Tuần từ %s vẫn khác thường", "%s. The week of %s was still unusual",
+			item.Text, w.days(e.Last, e.Last).From.Start(time.UTC).Format("02/01"))
+	}
 	told := []overview.Departure{d}
 	for _, other := range e.Departures {
 		repeats := func(t overview.Departure) bool {
@@ -249,6 +253,9 @@ func (w *weeklyCounts) lineOf(commune string, e overview.Episode) line {
 			return t.Count == other.Count || sameRecords
 		}
 		if len(told) <= mostAlso && !slices.ContainsFunc(told, repeats) {
+			if len(told) == 1 {
+				item.Advice = node.Textf("%s Các số khác cùng đợt:", "%s Other numbers of that time:", item.Advice)
+			}
 			told, item.Advice = append(told, other), node.Textf("%s %s.", "%s %s.", item.Advice, w.sentence(other))
 		}
 	}

@@ -81,6 +81,19 @@ func TestAnUnusualShareGivesOneLineUntilItIsSeen(t *testing.T) {
 	p.want("a week later")
 }
 
+func TestALineSaysThatItsTroubleGoesOn(t *testing.T) {
+	p := withAPast(t)
+	for _, refused := range []int{0, 0, 30, 20} {
+		p.resolve(max(5, 25-refused), nil)
+		p.resolve(refused, values{"TrangThai": "refused"})
+		p.syncAfter(7 * day)
+	}
+	const want = ": 30 of 35 (11/01–17/01), usually 0. The week of 18/01 was still unusual"
+	if list := p.office().Attention; len(list) != 1 || !strings.HasSuffix(list[0].Text.EN, want) {
+		t.Fatalf("the list is %+v, want one line that ends in %q", list, want)
+	}
+}
+
 func statusList(p *attended) string {
 	c, _ := p.Pack().Collection("petitions")
 	f, _ := c.Field(c.StatusField)
