@@ -21,7 +21,6 @@ import (
 	"github.com/vungxa/vungxa/node/office/registers/books"
 	"github.com/vungxa/vungxa/node/office/registers/dedupe"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
-	"github.com/vungxa/vungxa/node/office/reports/reportsapi"
 	"github.com/vungxa/vungxa/node/office/scores"
 	"github.com/vungxa/vungxa/node/peers/joining/setup"
 	"github.com/vungxa/vungxa/node/records/views/figures"
@@ -163,7 +162,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.newGifts).If(keepsHouseholds),
 		part.Wired(office, d.newScores),
 		part.Wired(office, d.newSchedule),
-		part.Plain(office, func(env part.Env) part.Part { return reportsapi.OfficePart(env, d.erasures()) }),
+		part.Wired(office, d.officeReportsPart),
 		part.Wired(office, d.newDuplicateReview),
 		part.Plain(office, dedupe.New),
 		part.Wired(office, d.redating),

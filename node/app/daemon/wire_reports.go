@@ -2,8 +2,11 @@ package daemon
 
 import (
 	"github.com/vungxa/vungxa/node/feature/downlink"
+	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
 	"github.com/vungxa/vungxa/node/office/reports"
+	"github.com/vungxa/vungxa/node/office/reports/reportsapi"
+	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/server/alarms/emergencies"
 	"github.com/vungxa/vungxa/node/server/centre/totals"
 )
@@ -40,4 +43,8 @@ func (d *Daemon) newHamletDangers() *hamletforms.Dangers {
 		dangers.Reports = &reports.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}
 	}
 	return dangers
+}
+
+func (d *Daemon) officeReportsPart() part.Part {
+	return reportsapi.OfficePart(d.env(), d.erasures(), erasures.Collection)
 }

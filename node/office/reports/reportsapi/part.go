@@ -9,11 +9,11 @@ import (
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/office/people/damages"
 	"github.com/vungxa/vungxa/node/office/reports"
-	"github.com/vungxa/vungxa/node/privacy/erasures"
 )
 
-// OfficePart recounts an office's reports when their records change, and asks about those that were made apart.
-func OfficePart(env part.Env, eraser reports.Eraser) part.Part {
+// OfficePart recounts an office's reports when their records change, and asks about those that were made apart. It
+// has own forms erased with their sources, and orders is the collection in which eraser keeps its orders.
+func OfficePart(env part.Env, eraser reports.Eraser, orders string) part.Part {
 	desk := &reports.Desk{Engine: env.Unfiltered, Pack: env.Pack, Now: env.Now}
 	var again time.Duration
 	recount := loop.Loop{
@@ -28,7 +28,7 @@ func OfficePart(env part.Env, eraser reports.Eraser) part.Part {
 		},
 	}
 	follow := loop.Loop{
-		Name: "reports.follow", Watch: append(reports.OwnCollections(), erasures.Collection), Every: time.Hour,
+		Name: "reports.follow", Watch: append(reports.OwnCollections(), orders), Every: time.Hour,
 		Run: func(ctx context.Context) error { return desk.FollowSources(ctx, env.Unfiltered, eraser) },
 	}
 	for _, c := range env.Pack().Collections {
