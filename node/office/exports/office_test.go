@@ -2,6 +2,7 @@ package exports_test
 
 import (
 	"bytes"
+	"slices"
 	"testing"
 	"time"
 
@@ -44,4 +45,20 @@ func TestOfficeFilesOfAShownTableHaveTextsNumbersAndMoments(t *testing.T) {
 	var file bytes.Buffer
 	testkit.Check(t, table.Write(&file, time.UTC))
 	testkit.Equal(t, "a row", keep(t, "shown", file.Bytes())[1].Filled(), "[Xã Thử 1.5 1970-01-01 00:00:00]")
+}
+
+func TestOfficeFilesOfAShownTableHaveItsHeadingAboveIt(t *testing.T) {
+	table := exports.ShownTable{
+		Title: "Hỏi các thôn", Heading: "=Rét hại", Format: sheet.XLSX, Rows: [][]any{{"Hạ", 2.0}},
+		Columns: []exports.ShownColumn{{Heading: "Thôn"}, {Heading: "Trâu"}},
+	}
+	var file bytes.Buffer
+	testkit.Check(t, table.Write(&file, time.UTC))
+	var got []string
+	for _, row := range keep(t, "headed", file.Bytes()) {
+		got = append(got, row.Filled()...)
+	}
+	if want := []string{"Hỏi các thôn", "=RÉT HẠI", "Thôn", "Trâu", "Hạ", "2"}; !slices.Equal(got, want) {
+		t.Errorf("the workbook has %q, want %q", got, want)
+	}
 }

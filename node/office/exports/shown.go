@@ -14,6 +14,7 @@ type ShownTable struct {
 	Format  sheet.Format  `json:"format" enum:"xlsx,csv"`
 	Columns []ShownColumn `json:"columns" minItems:"1" maxItems:"200" nullable:"false"`
 	Rows    [][]any       `json:"rows" nullable:"false" doc:"Texts, numbers and nulls."`
+	Heading string        `json:"heading,omitempty" maxLength:"1000" doc:"Above a workbook's table. Not logged."`
 }
 
 // ShownColumn is a column of a [ShownTable].
@@ -36,7 +37,7 @@ func (t ShownTable) Write(w io.Writer, zone *time.Location) error {
 			row[i] = t.Columns[i].cell(row[i], &columns[i], zone)
 		}
 	}
-	out, err := sheet.NewWriter(w, t.Format, t.Title, columns)
+	out, err := t.begin(w, columns)
 	if err != nil {
 		return err
 	}
@@ -46,6 +47,13 @@ func (t ShownTable) Write(w io.Writer, zone *time.Location) error {
 		}
 	}
 	return out.Close()
+}
+
+func (t ShownTable) begin(w io.Writer, columns []sheet.Column) (sheet.Writer, error) {
+	if t.Heading == "" || t.Format != sheet.XLSX {
+		return sheet.NewWriter(w, t.Format, t.Title, columns)
+	}
+	return sheet.NewRegisterWriter(w, t.Title, sheet.Letterhead{Office: t.Title, Title: t.Heading}, columns)
 }
 
 // cell converts a value of JSON, and fits the column to it.

@@ -57,7 +57,7 @@ export function sheetCalls(client: Http, run: Run) {
         client.POST('/api/v0/collections/{c}/export', { ...at({ c }), body, ...streamed(watch) }),
         watch,
       ),
-    exportTable: (body: Table & { title: string; format: Format }, watch: Watch) =>
+    exportTable: (body: Table & { title: string; heading?: string; format: Format }, watch: Watch) =>
       follow<Written>(run, client.POST('/api/v0/export', { body, ...streamed(watch) }), watch),
   }
 }

@@ -11,20 +11,27 @@ import { PrintOnce, Sheet } from './Paper'
 type Props<Row> = {
   /** It goes into the audit log, so it must not name a citizen. */
   title: string
+  /** Stands above the table on paper and in Excel, and stays out of the audit log. */
+  heading?: string
   columns: Column<Row>[]
   rows: readonly Row[]
 }
 
-export function TableExport<Row>({ title, columns, rows }: Props<Row>) {
+export function TableExport<Row>({ title, heading, columns, rows }: Props<Row>) {
   const { t } = useWords()
   const api = useApi()
   const [printing, setPrinting] = useState(false)
   const make: Offer['make'] = (format, watch) =>
-    api.exportTable({ ...toExport(rows, columns), title: title.slice(0, 100), format }, watch)
+    api.exportTable(
+      { ...toExport(rows, columns), title: title.slice(0, 100), format, ...(heading ? { heading } : {}) },
+      watch,
+    )
   return (
     <>
       <ExportMenu title={title} offers={[{ name: t('sheets.thisList'), make }]} onPrint={() => setPrinting(true)} />
-      {printing && <PrintedTable title={title} columns={columns} rows={rows} onPrinted={() => setPrinting(false)} />}
+      {printing && (
+        <PrintedTable title={heading || title} columns={columns} rows={rows} onPrinted={() => setPrinting(false)} />
+      )}
     </>
   )
 }
