@@ -51,7 +51,7 @@ func offerOf(r HamletRequest) Offer {
 			field.Type = "flag"
 		case q.Kind == Text:
 			field.Type, field.Max = "text", MaxText
-		case q.Unit == "đồng": // The phone reads only whole numbers beyond a thousand million.
+		case q.Whole, q.Unit == "đồng": // The phone reads only whole numbers beyond a thousand million.
 			field.Type, field.Max = "count", 1e12-1
 		}
 		form.Fields = append(form.Fields, field)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -131,6 +132,12 @@ func (s *Service) TypeIn(ctx context.Context, officer, id string, in HamletAnswe
 		return invalid("Thôn này không được hỏi.", "this hamlet wasn't asked")
 	case isBlank:
 		return invalid("Hãy ghi ít nhất một câu trả lời. Không có thì ghi 0.", "answer at least one question; 0 is none")
+	}
+	// A phone's fraction is kept instead, because its head may have written it days ago and can't be asked now.
+	for n, q := range grid.Request.Questions {
+		if _, fraction, _ := strings.Cut(oneLine(in.Values[q.Key]), "."); q.Whole && strings.Trim(fraction, "0") != "" {
+			return invalid("Câu %d: cần một số nguyên.", "question %d: write a whole number", n+1)
+		}
 	}
 	a := HamletAnswer{Values: in.Values, ReceivedMS: s.Now().UnixMilli(), hamlet: in.Hamlet}
 	a.replaces = slices.DeleteFunc(idsIn(grid.Rows[i]), func(id string) bool { return !slices.Contains(in.Seen, id) })

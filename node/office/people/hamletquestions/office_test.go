@@ -193,7 +193,10 @@ func TestTheGridAgreesWithAModel(t *testing.T) {
 	nodes := []*testkit.Node{desks[0].node, desks[1].node, desks[2].node, w.province}
 	desks[1].node.Clock.Shift(-72 * time.Hour)
 	for range 8 {
-		id, knows := w.ask(), []heard{{}, {}, {}, {}}
+		in := w.request()
+		in.Questions[0] = HamletQuestion{Label: "Mạ chết", Kind: Number, Unit: "ha"} // It takes tenths.
+		id, knows := testkit.Must(w.box.Ask(t.Context(), "Hoa", in)), []heard{{}, {}, {}, {}}
+		w.syncAll()
 		w.Sync(nodes[2], w.province)
 		var all []said
 		for step := range 40 {
@@ -466,5 +469,48 @@ func TestBadAnswersAreRefused(t *testing.T) {
 	err := w.box.TypeIn(t.Context(), "Hoa", id, HamletAnswerEntry{Hamlet: "Lạ", Values: buffaloes("1")})
 	if node.CodeOf(err) != node.Invalid {
 		t.Errorf("for a hamlet that wasn't asked: got %v", err)
+	}
+}
+
+func TestCountedThingsAreWholeButAPhonesFractionIsKept(t *testing.T) {
+	w := newColdWeek(t)
+	in := w.request()
+	in.Questions = []HamletQuestion{
+		{Label: "Trâu chết", Kind: Number, Unit: "Con"}, {Label: "Số người trên 80 tuổi", Kind: Number},
+		{Label: "Mạ chết", Kind: Number, Unit: "ha"}, {Label: "Gà chết", Kind: Number, Unit: "nghìn con"},
+		{Label: "Nhiệt độ", Kind: Number},
+	}
+	id := testkit.Must(w.box.Ask(t.Context(), "Hoa", in))
+	var types []string
+	for _, field := range offerOf(w.grid(w.box, id).Request).Fields {
+		types = append(types, field.Type)
+	}
+	if want := []string{"count", "count", "number", "number", "number"}; !slices.Equal(types, want) {
+		t.Errorf("the phone's fields are %q, want %q", types, want)
+	}
+	entry := HamletAnswerEntry{Hamlet: "Hạ", Values: buffaloes("2.5")}
+	if err := w.box.TypeIn(t.Context(), "Hoa", id, entry); node.CodeOf(err) != node.Invalid {
+		t.Errorf("typing in 2.5 buffaloes returned %v, want a refusal", err)
+	}
+	w.syncAll()
+	w.phone(id, "Hạ", buffaloes("2.5"))
+	w.syncAll()
+	if got := w.grid(w.box, id).Rows[0].Cells[0].Value; got != "2.5" {
+		t.Errorf("the answer that was on its way is %q, want 2.5", got)
+	}
+}
+
+func TestAHamletThatLeftAQuestionOutFollowsTheSilentOnes(t *testing.T) {
+	w := newColdWeek(t)
+	id := w.ask()
+	w.phone(id, "Đoài", map[string]string{"1": "0", "2": "false", "3": "Không"})
+	w.phone(id, "Hạ", buffaloes("3"))
+	w.syncAll()
+	var got []string
+	for _, row := range testkit.Must(w.box.View(t.Context(), id)).Rows {
+		got = append(got, row.Name)
+	}
+	if want := []string{"Thượng", "Hạ", "Đoài"}; !slices.Equal(got, want) {
+		t.Errorf("the rows are %q, want %q", got, want)
 	}
 }

@@ -1,6 +1,7 @@
 package hamletquestions
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -14,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/places/succession"
+	"github.com/vungxa/vungxa/node/base/text/units"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
 )
@@ -98,6 +100,12 @@ type HamletQuestion struct {
 	Kind  string `json:"kind" enum:"number,yesno,text"`
 	Unit  string `json:"unit,omitempty" maxLength:"30"`
 	Place string `json:"place,omitempty" maxLength:"200" doc:"Where the answers go in the report. No phone gets it."`
+	Whole bool   `json:"whole,omitempty" doc:"The node sets it: the question counts things, so it takes no fraction."`
+}
+
+// countsThings reports whether a question's unit, or else its label, names something that is counted one by one.
+func (q HamletQuestion) countsThings() bool {
+	return q.Kind == Number && units.IsCount(cmp.Or(q.Unit, units.Counted(q.Label)))
 }
 
 // HamletRequest is what an officer has asked, or a notice if it has no questions. Its words are empty once erased.
@@ -137,6 +145,7 @@ func requestOf(record engine.Placed) HamletRequest {
 		if i < len(labels) {
 			q.Label = labels[i]
 		}
+		q.Whole = q.countsThings()
 		r.Questions = append(r.Questions, q)
 	}
 	return r
@@ -146,7 +155,7 @@ func requestOf(record engine.Placed) HamletRequest {
 func (r HamletRequest) values() []fields.Value {
 	var questions, labels []string
 	for _, q := range r.Questions {
-		labels, q.Label = append(labels, q.Label), ""
+		labels, q.Label, q.Whole = append(labels, q.Label), "", false
 		item, _ := json.Marshal(q) // Strings always encode.
 		questions = append(questions, string(item))
 	}

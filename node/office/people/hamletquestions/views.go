@@ -31,7 +31,8 @@ const (
 
 const telephone fields.Text = "SoDienThoai" // in the register of hamlets
 
-// View returns a grid for the page: silent hamlets first, then those with differing answers, each by their names.
+// View returns a grid for the page: silent hamlets first, then those whose answers differ, then those that left a
+// question out, each by their names.
 func (s *Service) View(ctx context.Context, id string) (HamletGrid, error) {
 	pack := s.Pack()
 	grid, err := ReadGrid(s.Unfiltered, pack, id)
@@ -73,8 +74,10 @@ func (row HamletRow) rank() int {
 		return 1
 	case row.differs():
 		return 2
+	case slices.ContainsFunc(row.Cells, func(c HamletCell) bool { return c.Value == "" }):
+		return 3
 	}
-	return 3
+	return 4
 }
 
 // obstacles returns a function that says why a hamlet's phone can't have an open request, or "" if it can.

@@ -125,8 +125,8 @@ func TestSlipShowsOnlyItsHamletsOpenRequestsAndNoAnswer(t *testing.T) {
 	p.wantRequests(otherSlip, theirs, both)
 	want := []hamletquestions.Offer{{
 		Form: hamletforms.Form{ID: "question:" + both, Title: "Gia súc chết rét", Fields: []hamletforms.Field{
-			{Name: "1", Label: "Trâu chết", Type: "number", Unit: "con"}, {Name: "2", Label: "Cần rơm", Type: "flag"},
-			{Name: "3", Label: "Ghi chú", Type: "text", Max: 200},
+			{Name: "1", Label: "Trâu chết", Type: "count", Unit: "con", Max: 1e12 - 1},
+			{Name: "2", Label: "Cần rơm", Type: "flag"}, {Name: "3", Label: "Ghi chú", Type: "text", Max: 200},
 		}},
 		Text: "Đếm từ 05/01.", AskedMS: p.Now().UnixMilli(), DueMS: p.Now().Add(time.Hour).UnixMilli(),
 	}}

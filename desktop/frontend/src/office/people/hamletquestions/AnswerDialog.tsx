@@ -18,7 +18,8 @@ import { useGridWords } from './words'
 export const answerDraft = ({ request }: Grid, { hamlet }: Row) =>
   `hamlet-answer.${request.id}.${request.hamlets.indexOf(hamlet)}`
 
-const fieldOf = ({ unit = '' }: Question) => ({ type: unit === 'đồng' ? 'money' : 'decimal', unit }) as const
+const fieldOf = ({ unit = '', whole }: Question) =>
+  ({ type: unit === 'đồng' ? 'money' : whole ? 'integer' : 'decimal', unit }) as const
 
 /** A fourth decimal keeps three from being taken for thousands. */
 const withFourth = (n: number, point: string) =>
@@ -29,7 +30,7 @@ const withFourth = (n: number, point: string) =>
 /** Returns the two readings of a number such as 1,125, since a question may count animals or measure land. */
 function readingsOf(q: Question, typed: string) {
   const [, before, after] = /^\D*([1-9]\d{0,2})[.,](\d{3})(?![\d.,])/.exec(typed.normalize('NFKC')) ?? []
-  if (after === undefined || fieldOf(q).type === 'money') return undefined
+  if (after === undefined || fieldOf(q).type !== 'decimal') return undefined
   return { whole: `${before}${after}`, fraction: withFourth(Number(`${before}.${after}`), ',') }
 }
 
@@ -105,7 +106,9 @@ export function AnswerDialog({ grid, row, close }: { grid: Grid; row: Row; close
           row.cells.findIndex((cell) => cell.differs),
         )
         const readings = readingsOf(q, form.typed[i] ?? '')
-        const problem = readings ? t('hamletGrid.whichNumber', readings) : t('hamletGrid.badNumber')
+        const problem = readings
+          ? t('hamletGrid.whichNumber', readings)
+          : t(fieldOf(q).type === 'decimal' ? 'hamletGrid.badNumber' : 'hamletGrid.badCount')
         const field = { label: words.heading(q), 'data-autofocus': i === first || undefined }
         return q.kind === 'yesno' ? (
           <NativeSelect
@@ -123,7 +126,7 @@ export function AnswerDialog({ grid, row, close }: { grid: Grid; row: Row; close
             key={q.key}
             {...field}
             maxLength={200}
-            inputMode={q.kind === 'number' ? 'decimal' : 'text'}
+            inputMode={q.whole ? 'numeric' : q.kind === 'number' ? 'decimal' : 'text'}
             error={tried && stored[i] === null && problem}
             typed={form.typed[i] ?? ''}
             onType={(text) => type(i, text)}

@@ -28,12 +28,12 @@ import { hamletQuestionsPaths } from './paths'
 import { hamletQuestionsKey } from './queries'
 import { hamletQuestionsTexts } from './texts'
 import { hamletQuestionsFirstTexts } from './texts.first'
-import { differs, useGridWords } from './words'
+import { differs, hasGap, useGridWords } from './words'
 
 /** A hamlet's row, or null for that of the totals. */
 type Line = Row | null
 
-const needsStep = (row: Row) => row.answers.length === 0 || differs(row)
+const needsStep = (row: Row) => row.answers.length === 0 || hasGap(row)
 
 function useColumns(grid: Grid, forExport: boolean): Column<Line>[] {
   const { t, language } = useWords(hamletQuestionsTexts, hamletQuestionsFirstTexts)
@@ -56,7 +56,7 @@ function useColumns(grid: Grid, forExport: boolean): Column<Line>[] {
     return { id: `q${i}`, header: words.heading(q), value, cell, ...(q.kind === 'number' && { kind: 'number' }) }
   })
   const state = (row: Line) =>
-    row && (differs(row) || (needsStep(row) && !row.opened_ms)) ? (
+    row && (differs(row) || (row.answers.length === 0 && !row.opened_ms)) ? (
       <span className={css.warning}>
         <Icon name="warning" /> {stateOf(row)}
       </span>
@@ -64,8 +64,7 @@ function useColumns(grid: Grid, forExport: boolean): Column<Line>[] {
       <span className={row && needsStep(row) ? undefined : css.quiet}>{stateOf(row)}</span>
     )
   return [
-    // An export's title stays in the audit log, so the request's own words stand here, where they can be erased.
-    { id: 'name', header: dotted(forExport && request.title, t('hamletGrid.hamlet')), value: (r) => r?.name ?? count },
+    { id: 'name', header: t('hamletGrid.hamlet'), value: (r) => r?.name ?? count },
     ...answers,
     { id: 'state', header: t('hamletGrid.state'), value: stateOf, cell: state },
     ...(forExport ? [{ id: 'phone', header: t('hamletGrid.telephone'), value: (row: Line) => row?.telephone }] : []),
@@ -118,6 +117,7 @@ export function GridPage({ grid }: { grid: Grid }) {
   ]
   const copy = async () => notice(t((await copyText(words.forZalo())) ? 'hamletGrid.copied' : 'hamletGrid.notCopied'))
   const report = request.report && reportsPaths.report(request.report)
+  const origin = request.report?.startsWith('own-') ? 'forOwnForm' : 'forReport'
   return (
     <Page
       title={request.title || t('hamletGrid.erased')}
@@ -127,7 +127,7 @@ export function GridPage({ grid }: { grid: Grid }) {
       marks={<Standing {...request} />}
       caption={
         <span className={css.words}>
-          {request.text} {report && <Link to={report}>{t('hamletGrid.forReport')}</Link>}
+          {request.text} {report && <Link to={report}>{t(`hamletGrid.${origin}`)}</Link>}
         </span>
       }
       actions={
@@ -137,6 +137,7 @@ export function GridPage({ grid }: { grid: Grid }) {
           </Button>
           <TableExport
             title={`${t('hamletQuestions.title')} ${showDay(request.asked_ms)}`}
+            heading={request.title}
             columns={exported}
             rows={lines}
           />

@@ -81,6 +81,8 @@ it('exports exact numbers as numbers and silence as nothing, under a title witho
   await waitFor(() => expect(api.exportTable).toHaveBeenCalled())
   const [table] = vi.mocked(api.exportTable).mock.calls[0] ?? []
   expect(table?.title).toBe('Hỏi các thôn 23/11/2026')
+  expect(table?.heading).toBe('Gia súc chết rét')
+  expect(table?.columns[0]?.heading).toBe('Thôn')
   expect(table?.rows.map((cells) => cells[1])).toEqual([null, null, null, 'Khác nhau', 0, '≥ 0 (1 trên 5 thôn)'])
 })
 
@@ -92,7 +94,9 @@ it('copies only the words of a request for Zalo', async () => {
   await draw(<GridPage grid={grid} />, { api: newApi() })
   await press('Chép cho Zalo')
   await screen.findByText(/Đã chép/)
-  expect(copied).toEqual(['Gia súc chết rét\nĐếm từ 05/01.\n1. Trâu chết (con)\n2. Bò chết\nHạn 23/11/2026 09:12'])
+  expect(copied).toEqual([
+    `${nodeState.commune?.name}\nGia súc chết rét\nĐếm từ 05/01.\n1. Trâu chết (con)\n2. Bò chết\nHạn 23/11/2026 09:12`,
+  ])
 })
 
 it('settles only the answers that she saw when she began, and refuses a number that it cannot read', async () => {
@@ -155,4 +159,51 @@ it('asks all hamlets that still exist, and needs a deadline only for questions',
     { title: 'Rét', text: '', report: '', hamlets: ['Hạ'], questions, due_ms: Date.parse('2026-11-24T17:00+07:00') },
     expect.any(String),
   )
+})
+
+it('takes only whole numbers of what is counted', async () => {
+  const api = newApi()
+  const questions = [{ key: '1', label: 'Trâu chết', kind: 'number' as const, unit: 'con', whole: true }]
+  const counted = { ...grid, request: { ...grid.request, questions } }
+  await draw(<AnswerDialog grid={counted} row={row('Hạ')} close={() => {}} />, { api })
+  type('Trâu chết (con)', '2,5')
+  await press('Lưu')
+  await screen.findAllByText(/Hãy ghi một số nguyên/)
+  type('Trâu chết (con)', '1.125 con')
+  await waitFor(async () => {
+    await press('Lưu')
+    expect(api.answerForHamlet).toHaveBeenCalledWith('q', { hamlet: 'Hạ', values: { 1: '1125' }, seen: [] })
+  })
+})
+
+it.each([
+  ['own-1', 'Theo biểu của sở, ngành'],
+  ['1', 'Theo yêu cầu của tỉnh'],
+])('says whose form the report %s is', async (report, name) => {
+  await draw(<GridPage grid={{ ...grid, request: { ...grid.request, report } }} />, { api: newApi() })
+  expect((await screen.findByRole('link', { name })).getAttribute('href')).toBe(`/reports/${report}`)
+})
+
+it('offers to call a hamlet that left a question out, and not one that has finished', async () => {
+  const [cell, answers] = [{ value: '3', number: 3 }, [answer('a', '3')]]
+  const both = [
+    row('Hạ', { cells: [cell, {}], answers, telephone: '0000 771 527' }),
+    row('Đoài', { cells: [cell, cell], answers, telephone: '0000 771 528' }),
+  ]
+  await draw(<GridPage grid={{ ...grid, rows: both }} />, { api: newApi() })
+  await screen.findByText(/^Trả lời chưa đủ/)
+  expect(screen.getAllByRole('link', { name: /0000/ }).map((a) => a.getAttribute('href'))).toEqual(['tel:0000771527'])
+})
+
+it('dates the news in an export while the province is connected', async () => {
+  const api = newApi()
+  api.node = () =>
+    Promise.resolve({ ...nodeState, province: 'Cao Bằng', province_link: { state: 'connected', since_ms: at } })
+  await draw(<GridPage grid={grid} />, { api })
+  await screen.findByText('Đang nối với tỉnh')
+  await press('In, Excel')
+  fireEvent.click(await screen.findByRole('menuitem', { name: /Excel/ }))
+  await waitFor(() => expect(api.exportTable).toHaveBeenCalled())
+  const [table] = vi.mocked(api.exportTable).mock.calls[0] ?? []
+  expect(table?.rows.at(-1)?.[3]).toMatch(/^Tin từ tỉnh tính tới \d\d\/\d\d\/\d{4} \d\d:\d\d$/)
 })

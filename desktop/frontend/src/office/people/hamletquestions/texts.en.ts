@@ -53,6 +53,7 @@ export default {
     unopened: 'Not opened',
     opened: 'Opened at {{at}}, not answered',
     openedNotice: 'Opened at {{at}}, not confirmed',
+    partial: 'Answered in part',
     read: 'Read',
     corrected: 'corrected from {{values}}',
     typedBy: 'typed in by {{officer}}',
@@ -70,6 +71,7 @@ export default {
     blank: 'Not known',
     zero: "Write 0 for none. Leave it empty if it isn't known.",
     badNumber: "Write a number that isn't negative, such as 1200 or 2.5.",
+    badCount: "Write a whole number that isn't negative, such as 2.",
     whichNumber: 'Which is meant? Write {{whole}} or {{fraction}}.',
     copy: 'Copy for Zalo',
     copied: 'Copied. Paste it into Zalo.',
@@ -80,6 +82,7 @@ export default {
     withdraw: 'Withdraw',
     withdrawHint: "Phones will no longer show it, and its answers will fill no report. This can't be undone.",
     fill: 'Fill in the report',
+    forOwnForm: "For a department's form",
     forReport: "At the province's request",
   },
 } satisfies typeof hamletQuestionsTexts.vi & typeof hamletQuestionsFirstTexts.vi

@@ -47,6 +47,7 @@ export const hamletQuestionsTexts = defineTexts({
     unopened: 'Chưa mở',
     opened: 'Đã mở lúc {{at}}, chưa trả lời',
     openedNotice: 'Đã mở lúc {{at}}, chưa xác nhận',
+    partial: 'Trả lời chưa đủ',
     read: 'Đã đọc',
     corrected: 'sửa từ {{values}}',
     typedBy: '{{officer}} ghi thay',
@@ -60,6 +61,7 @@ export const hamletQuestionsTexts = defineTexts({
     blank: 'Chưa rõ',
     zero: 'Không có thì ghi 0. Chưa rõ thì để trống.',
     badNumber: 'Hãy ghi một số không âm, ví dụ 1200 hoặc 2,5.',
+    badCount: 'Hãy ghi một số nguyên không âm, ví dụ 2.',
     whichNumber: 'Số nào đúng? Hãy ghi rõ {{whole}} hay {{fraction}}.',
     copy: 'Chép cho Zalo',
     copied: 'Đã chép. Hãy dán vào Zalo.',
@@ -70,6 +72,7 @@ export const hamletQuestionsTexts = defineTexts({
     withdraw: 'Thu hồi',
     withdrawHint: 'Điện thoại sẽ không hiện nó nữa, và các trả lời không điền được vào báo cáo. Không hoàn tác được.',
     fill: 'Điền vào báo cáo',
+    forOwnForm: 'Theo biểu của sở, ngành',
     forReport: 'Theo yêu cầu của tỉnh',
   },
 })

@@ -12,6 +12,8 @@ import { hamletQuestionsFirstTexts } from './texts.first'
 
 export const differs = (row: Row) => row.cells.some((cell) => cell.differs)
 
+export const hasGap = (row: Row) => row.cells.some((cell) => cell.value === undefined)
+
 /** With `inFull`, a time has its day, for what is read later. */
 export function useGridWords({ request, rows, totals }: Grid, inFull = false) {
   const { t, language } = useWords(hamletQuestionsTexts, hamletQuestionsFirstTexts)
@@ -44,6 +46,7 @@ export function useGridWords({ request, rows, totals }: Grid, inFull = false) {
     if (differs(row)) return dotted(t('hamletQuestions.differs'), late)
     if (last !== undefined)
       return dotted(
+        hasGap(row) && t('hamletGrid.partial'),
         isNotice && !last.officer && t('hamletGrid.read'),
         when(last.received_ms),
         last.officer && t('hamletGrid.typedBy', { officer: last.officer }),
@@ -57,12 +60,15 @@ export function useGridWords({ request, rows, totals }: Grid, inFull = false) {
   const news = () => {
     const link = node?.province_link
     if (node === undefined || !hasProvince(node)) return ''
-    if (link?.state === 'connected') return t('hamletGrid.news.now')
-    return link?.since_ms ? t('hamletGrid.news.since', { at: when(link.since_ms) }) : t('hamletGrid.news.unknown')
+    const isConnected = link?.state === 'connected'
+    if (isConnected && !inFull) return t('hamletGrid.news.now')
+    const ms = isConnected ? now : link?.since_ms
+    return ms ? t('hamletGrid.news.since', { at: when(ms) }) : t('hamletGrid.news.unknown')
   }
 
   const forZalo = () =>
     [
+      node?.commune?.name,
       request.title,
       request.text,
       ...request.questions.map(
