@@ -62,3 +62,19 @@ it('gives every part of the settings a place in their menu', () => {
   const placed = Object.values(groups).flatMap((topics) => Object.values(topics).flat())
   expect([...parts.keys()].filter((id) => !placed.includes(id))).toEqual([])
 })
+
+it('lists the incoming documents beside the outgoing ones, even before their phase', async () => {
+  const collections = Object.entries({ documents: 'Văn bản đến', outgoing: 'Văn bản đi' }).map(([id, vi]) => ({
+    ...boats,
+    id,
+    label: { vi, en: vi },
+  }))
+  const roadmap = { phases: [], phase: 1, since: '', lacks: [], news: [], later: ['c/documents'] }
+  const officeAsks = vi.fn(() => Promise.resolve({ asks: [], helps: [], unseen_rules: 0, roadmap }))
+  const api = fakeApi({ schema: () => Promise.resolve({ ...schema, collections }), officeAsks })
+  await draw(<OtherPage route={{ page: 'other' }} />, { api })
+  await screen.findByText('Văn bản đi')
+  await waitFor(() => expect(officeAsks).toHaveResolved())
+  await userEvent.type(screen.getByRole('searchbox'), 'van ban den')
+  expect(addresses()).toEqual(['/c/documents'])
+})

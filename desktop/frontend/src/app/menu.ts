@@ -164,7 +164,9 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   const rows = all.filter((row) => row.later !== true)
   const choice = [...rows, ...documentsRow(rows, t('outgoing.documents'))]
   const menu = menus[useMenuName()].flatMap((id) => choice.filter((row) => row.id === id))
-  const others = rows.filter((row) => !menu.includes(row))
+  // The outgoing documents have a tab for the incoming ones, so those are listed with them in any phase.
+  const early = rows.some(({ id }) => id === 'c/outgoing') && 'c/documents'
+  const others = all.filter((row) => (row.later !== true || row.id === early) && !menu.includes(row))
   // The entries for documents and for households each stand for several of the other registers.
   const current =
     !menu.some((row) => ['documents', 'households'].includes(row.id) && row.current) &&
