@@ -1,5 +1,5 @@
 // One record: seen, edited, moved on, settled. Also the page of a new one.
-import { useEffect, useState, type ReactNode } from 'react'
+import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { useSearch } from 'wouter/use-browser-location'
 import { asProblem } from '../../base/api/problem'
 import { useApi, useReadOnly, useRecord, useSearchPage } from '../../base/api/queries'
@@ -25,6 +25,7 @@ import { useFocusAfterDeletion } from '../../feature/record/Deletion'
 import { takePrefill } from '../../feature/record/prefill'
 import { RecordForm } from '../../feature/record/RecordForm'
 import { useEditedFields } from '../../feature/record/Editing'
+import type { Handover } from '../../feature/record/useRecordForm'
 import { useSavedNotice } from '../../feature/record/useSavedNotice'
 import { RecordView } from './RecordView'
 import { inboxCalls } from '../../office/registers/inbox/calls'
@@ -77,6 +78,12 @@ function NewRecord({ schema, collection }: CollectionProps) {
   const inForce = useInForce(isSetting)
   const unchanged = useUnchanged(collection, inForce.data)
   const dropped = useDroppedFiles(collection.id)
+  const handover = useRef<Handover>(null)
+  const [carried, setCarried] = useState<Handover | null>(null)
+  const addFirst = (files: File[]) => {
+    setCarried(handover.current)
+    dropped.add(files)
+  }
   // These registers have a page of their own, so the address says when a reload or a draft needs the whole form.
   const hasOwnPage = receives(collection) || collection.id === outgoing
   const begun = prefill !== null || whole !== null
@@ -89,7 +96,7 @@ function NewRecord({ schema, collection }: CollectionProps) {
   if (!begun && !asksForWhole && collection.id === outgoing)
     return <NewDocumentPage schema={schema} collection={collection} />
   if (dropped.files.length > 0)
-    return <ReadingPage schema={schema} collection={collection} {...dropped} onSaved={saved} />
+    return <ReadingPage schema={schema} collection={collection} {...dropped} carried={carried} onSaved={saved} />
   if (isSetting && inForce.isPending) return <Reading />
   return (
     <Frame collection={collection} title={title} focus={false}>
@@ -103,7 +110,7 @@ function NewRecord({ schema, collection }: CollectionProps) {
         </Note>
       )}
       {isSetting && inForce.isError && <ProblemNote error={inForce.error} />}
-      {collection.id === incoming && <DropInvitation add={dropped.add} />}
+      {collection.id === incoming && <DropInvitation add={addFirst} />}
       <RecordForm
         schema={schema}
         collection={collection}
@@ -111,6 +118,7 @@ function NewRecord({ schema, collection }: CollectionProps) {
         initial={prefill?.values ?? whole ?? undefined}
         untouched={isSetting && !begun ? unchanged : undefined}
         begun={begun}
+        handover={handover}
         onSaved={onSaved}
         onCancel={() => navigate(paths.list(collection.id))}
       />

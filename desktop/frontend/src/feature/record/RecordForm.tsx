@@ -15,7 +15,7 @@ import { Note } from '../../base/ui/Note'
 import { RareFields, Sections } from './RecordFields'
 import { useShownFields, type FormSection } from './shownFields'
 import { SimilarNote } from './SimilarNote'
-import { useRecordForm, type FormState } from './useRecordForm'
+import { useRecordForm, type FormState, type Handover } from './useRecordForm'
 import { recordTexts } from './texts'
 
 type Props = {
@@ -31,6 +31,10 @@ type Props = {
   begun?: boolean
   /** Names the file that `initial` was read from. Only a draft that began with the same file replaces it. */
   file?: string
+  /** What she typed before she added that file. */
+  carried?: Handover | null
+  /** Holds the typing, for a form that takes this one's place. */
+  handover?: Ref<Handover | null>
   /** Returns the values of a new record's fields that she hasn't changed. */
   untouched?: ((edits: Draft) => Values) | undefined
   /** By default the pack's sections, all of them open. */
@@ -53,6 +57,7 @@ export function RecordForm({
   sections,
   focus,
   changed,
+  handover,
   onSaved,
   onCancel,
   cancelLabel,
@@ -68,8 +73,13 @@ export function RecordForm({
   )
   useSaveKeys(form.props.onSubmit)
   useImperativeHandle(changed, () => form.props.draft.changed)
+  useImperativeHandle<Handover | null, Handover | null>(handover, () => form.handover)
   const fields = { schema, collection, record: openedOn, form }
-  const named = [...Object.keys(beginning.initial ?? {}), ...(beginning.again ?? []), focus ?? '']
+  const named = [
+    ...Object.keys({ ...beginning.initial, ...beginning.carried?.edits }),
+    ...(beginning.again ?? []),
+    focus ?? '',
+  ]
   const shown = useShownFields({ ...fields, named, sections })
   const ref = useFocus(focus, record !== null)
   useKey(

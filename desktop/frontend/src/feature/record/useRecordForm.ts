@@ -45,6 +45,9 @@ type Typing = {
   file?: string
 }
 
+/** What one form of a new record hands to another that takes its place. Its draft stays until `saved` is called. */
+export type Handover = { edits: Draft; saved: () => void }
+
 type Beginning = {
   initial?: Values | undefined
   /** Fields that are saved again even as they are. */
@@ -53,6 +56,8 @@ type Beginning = {
   begun?: boolean | undefined
   /** Names the file that `initial` was read from. Only corrections make it a draft, which returns with that file. */
   file?: string | undefined
+  /** What she typed before she added that file. It goes before `initial`. */
+  carried?: Handover | null
   /** Returns the values of a new record's fields that she hasn't changed. No draft keeps them, so they stay current. */
   untouched?: ((edits: Draft) => Values) | undefined
 }
@@ -63,7 +68,7 @@ export function useRecordForm(
   collection: Collection,
   record: Rec | null,
   onSaved: (record: Rec) => void,
-  { initial = {}, again = [], begun = false, file, untouched }: Beginning = {},
+  { initial = {}, again = [], begun = false, file, carried, untouched }: Beginning = {},
 ) {
   const { t, label } = useWords(recordTexts, numberingTexts)
   const api = useApi()
@@ -76,7 +81,7 @@ export function useRecordForm(
   const editsIn = (typed: Draft, base = opened.draft): Draft =>
     Object.fromEntries(changedFields(base, typed).map((name) => [name, typed[name] ?? '']))
   const [first] = useState<Typing>(() => ({
-    edits: editsIn(typeIn(collection, initial)),
+    edits: editsIn({ ...typeIn(collection, initial), ...carried?.edits }),
     version: record?.version ?? null,
     key: newKey(),
     ...(file === undefined ? {} : { file }),
@@ -114,6 +119,7 @@ export function useRecordForm(
           }),
     onSuccess: (saved) => {
       kept.saved()
+      carried?.saved()
       accept(saved)
       onSaved(saved)
     },
@@ -173,6 +179,8 @@ export function useRecordForm(
     problem: save.error === null ? null : asProblem(save.error),
     version: typing.version,
     nothingChanged,
+    /** A draft that began with a file belongs to that file, and to no other. */
+    handover: typing.file === undefined ? { edits: typing.edits, saved: kept.saved } : null,
     /** For `Form`. */
     props: {
       onSubmit: submit,

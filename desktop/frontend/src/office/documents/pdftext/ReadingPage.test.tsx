@@ -155,6 +155,28 @@ it('takes files that are chosen on the empty form', async () => {
   await screen.findByDisplayValue('11/SXD-GT')
 })
 
+it('keeps what she typed before she added a file, and leaves no draft after the save', async () => {
+  const { calls, kept } = fakeDrafts()
+  const api = fakeApi({
+    ...calls,
+    schema: () => Promise.resolve({ ...schema, collections: [{ ...boats, id: 'suggestions' }] }),
+    search: () => found(),
+    create: vi.fn(() => Promise.resolve(entry())),
+    attachFile: () => Promise.resolve(entry(attached('bieu.xlsx'))),
+  })
+  await draw(<NewPage schema={schema} collection={documents} />, { api })
+  const chooser = await screen.findByLabelText('Chọn tệp PDF')
+  await userEvent.type(document.getElementById('field-TrichYeu') as Element, 'Rét')
+  await userEvent.upload(chooser, new File(['PK'], 'bieu.xlsx'), { applyAccept: false })
+  await screen.findByRole('button', { name: 'Bỏ qua tệp này' })
+  expect(kept).toHaveLength(1)
+  await userEvent.type(document.getElementById('field-SoVanBan') as Element, '7')
+  await press('Lưu')
+  await waitFor(() => expect(api.create).toHaveBeenCalled())
+  await waitFor(() => expect(kept).toEqual([]))
+  expect(vi.mocked(api.create).mock.lastCall?.[1]).toEqual({ TrichYeu: 'Rét', SoVanBan: '7' })
+})
+
 it('leaves a long file to be read in the background', async () => {
   const { api } = await drop([
     new File([pdfOf(letter, { morePages: Array.from({ length: 10 }, () => letter) })], 'a.pdf'),

@@ -18,6 +18,7 @@ import { isPhoto } from '../../../feature/record/photos'
 import { PhotosDialog } from '../../../feature/record/PhotosDialog'
 import { RecordForm } from '../../../feature/record/RecordForm'
 import { usePhotoOffer } from '../../../feature/record/usePhotoOffer'
+import type { Handover } from '../../../feature/record/useRecordForm'
 import { maxBytes, useIncoming } from '../../../feature/record/useUpload'
 import { Signatures } from '../signatures/Signatures'
 import { deadlinesIn } from './deadline'
@@ -31,11 +32,13 @@ import { readingTexts } from './texts'
 type Props = CollectionProps & {
   files: File[]
   add: (files: File[]) => void
+  /** What she had typed before she added the files. The first file's form continues it. */
+  carried?: Handover | null
   /** Is called after the last file, with the last document that was saved. */
   onSaved: (record: Rec) => void
 }
 
-export function ReadingPage({ schema, collection, files, add, onSaved }: Props) {
+export function ReadingPage({ schema, collection, files, add, carried = null, onSaved }: Props) {
   const { t, label } = useWords(readingTexts)
   const [done, setDone] = useState(0)
   const [attached, setAttached] = useState(-1) // The last file that was attached may still be on show.
@@ -70,6 +73,7 @@ export function ReadingPage({ schema, collection, files, add, onSaved }: Props) 
           key={done}
           names={files.map(({ name }) => name)}
           {...{ schema, collection, file, reading, last, next }}
+          carried={done === 0 ? carried : null}
           onAttached={() => setAttached(done)}
         />
       ) : (
@@ -112,6 +116,7 @@ type FileProps = CollectionProps & {
   file: File
   reading: Reading
   last: Rec | null
+  carried: Handover | null
   onAttached: () => void
   next: (saved: Rec | null) => void
 }
@@ -138,7 +143,7 @@ function ChosenFile({ names, file, ...rest }: FileProps & { names: string[] }) {
   return <OneFile {...rest} file={chosen.data ?? file} />
 }
 
-function OneFile({ schema, collection, file, reading, last, onAttached, next }: FileProps) {
+function OneFile({ schema, collection, file, reading, last, carried, onAttached, next }: FileProps) {
   const { t } = useWords(recordTexts, readingTexts)
   const api = useApi()
   const accept = useAcceptRecord()
@@ -209,7 +214,7 @@ function OneFile({ schema, collection, file, reading, last, onAttached, next }: 
           </Button>
         )}
         <RecordForm
-          {...{ schema, collection }}
+          {...{ schema, collection, carried }}
           record={null}
           initial={valuesOf(reading.head)}
           file={`${file.size} ${file.name}`}
