@@ -147,3 +147,21 @@ func TestPaymentListWithoutHamletsBringsBackNobodyWhoWasErased(t *testing.T) {
 	newer := list("2026-12-01", "Họ và tên|Năm sinh|Loại trợ cấp|Số tiền\nGiàng A Sử|1964|Lương hưu|3.200.000")
 	o.expect(o.take(newer), "held Giàng A Sử")
 }
+
+func TestAPovertyListIsProposedForTheReviewInForceOnItsDay(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	for _, c := range []struct {
+		day, title string
+		want       int
+	}{
+		{"2026-01-01", "", 2025}, {"2026-01-01", " năm 2026", 2025}, {"2026-01-01", " năm 2024", 2024},
+		{"2026-11-30", "", 2025}, {"2026-12-01", "", 2026},
+		{"2026-11-20", " năm 2026", 2026}, {"2026-11-20", " năm 2027", 2026},
+	} {
+		poor := list(c.day, "Danh sách hộ nghèo"+c.title+"||\nChủ hộ|Năm sinh|Phân loại\nCà Văn Xôm|1951|Nghèo")
+		if got := o.look(poor).Year; got != c.want {
+			t.Errorf("a list%s of %s is proposed for %d, want %d", c.title, c.day, got, c.want)
+		}
+	}
+}

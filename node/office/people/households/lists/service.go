@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/findings"
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/feature/route"
+	"github.com/vungxa/vungxa/node/office/people/benefits/pension"
 	"github.com/vungxa/vungxa/node/office/people/duplicates"
 	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -146,7 +147,11 @@ func (s *Service) plan(ctx context.Context, upload ListUpload) (*planner, error)
 	for _, id := range choices.Take {
 		p.taken[id] = true
 	}
-	if p.describe(date.Year()); p.preview.Problem != nil {
+	outlook, err := pension.Read(s.Unfiltered, pack, today)
+	if err != nil {
+		return nil, err
+	}
+	if p.describe(date, outlook.Today()); p.preview.Problem != nil {
 		return p, nil
 	}
 	if p.merged, err = s.Duplicates.Groups(); err != nil {
@@ -155,16 +160,27 @@ func (s *Service) plan(ctx context.Context, upload ListUpload) (*planner, error)
 	return p, p.plan()
 }
 
+// proposedReview returns the review in force on a list's day, unless its title names an earlier year. Reviews are held
+// from September on, so a list that then names this year or the next has this year's results, although they don't count
+// yet. A title without a year is given as 0.
+func proposedReview(titled int, date time.Time, rule pension.Rule) int {
+	latest := rule.LatestRound(date)
+	if titled != 0 && date.Month() >= time.September {
+		latest = date.Year()
+	}
+	return min(cmp.Or(titled, latest), latest)
+}
+
 // describe decides what kind of list the file is, and shows its sheets and columns.
-func (p *planner) describe(yearOfDate int) {
+func (p *planner) describe(date time.Time, rule pension.Rule) {
 	seems, view := p.likelyKind(), &p.preview
 	p.kind = cmp.Or(p.choices.Kind, seems, households.ResidentList)
 	view.Kind, view.Sheets = p.kind, p.sheets
 	for _, c := range p.columns {
 		view.Columns = append(view.Columns, *c)
 	}
-	if p.kind == households.PovertyList { // A list for next year comes from this year's review.
-		view.Year = cmp.Or(p.choices.Year, min(cmp.Or(p.year(), yearOfDate), yearOfDate))
+	if p.kind == households.PovertyList {
+		view.Year = cmp.Or(p.choices.Year, proposedReview(p.year(), date, rule))
 	}
 	p.listKey = fmt.Sprint(p.kind, "/", view.Year, "/", p.digest)
 	if seems != "" && seems != p.kind {
