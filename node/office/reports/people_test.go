@@ -3,6 +3,7 @@ package reports_test
 import (
 	"context"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"weak"
@@ -14,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/reports/form"
 	"github.com/vungxa/vungxa/node/office/reports/sources"
 	"github.com/vungxa/vungxa/node/office/reports/stock"
+	"github.com/vungxa/vungxa/node/records/schema"
 )
 
 // askForTheOld asks for a report whose B3 counts the people from 80.
@@ -94,4 +96,30 @@ func TestUnknownCountOfPeopleSaysWhyAndCarriesNothing(t *testing.T) {
 			t.Error(err)
 		}
 	}
+}
+
+func TestTheProvinceTiesCellsToPeopleWhomItCannotRead(t *testing.T) {
+	w := newApart(t)
+	pack := w.hub.Pack().ForProvince()
+	w.hub.Pack, w.hub.Scoped = func() *schema.Pack { return pack }, w.hub.node
+	w.a.live(79, 80)
+	w.meet()
+	tying := must(w.hub.Try(t.Context(), reports.Order{
+		Template: must(stock.Bytes("RÉT ĐẬM\n!Thôn|Số hộ nghèo|Số người trên 80 tuổi\n|||")),
+		Communes: []crdt.Scope{"c/" + communeCode},
+	})).Tying
+	for _, line := range tying.Lines {
+		if line.Axis == "column" && strings.HasPrefix(line.Name, "Số") && (line.Tie.Register == "" || line.Trial != "") {
+			t.Errorf("got %+v, want a register without a trial number", line)
+		}
+	}
+	for _, id := range []string{households.Households, households.Residents} {
+		if !slices.ContainsFunc(tying.Registers, func(r sources.TieRegister) bool { return r.ID == id }) {
+			t.Fatalf("%s aren't offered", id)
+		}
+	}
+	w.askForTheOld("2026-10-01", "2026-10-31")
+	w.shows(w.page(w.a), "B3=1 register")
+	w.play("a, meet")
+	w.shows(w.page(w.hub), "B3=1")
 }

@@ -88,7 +88,7 @@ func (p *Plan) Registers() ([]TieRegister, error) {
 		return nil, err
 	}
 	var all []TieRegister
-	for _, c := range p.pack.Collections {
+	for _, c := range slices.Concat(p.pack.Collections, p.pack.SafeCopies) {
 		r := p.register(c.ID)
 		if r == nil {
 			continue
@@ -159,14 +159,14 @@ func (p *Plan) Figures() (all []TieChoice) {
 }
 
 // loadRegisters returns every register of the pack. Their vocabulary is that of words.yaml, if it names them, and
-// beneath it the pack's own labels.
+// beneath it the pack's own labels. A province ties cells to households and residents too, which only offices count.
 func loadRegisters(pack *schema.Pack) ([]*register, []share, error) {
 	file, err := readWords()
 	if err != nil {
 		return nil, nil, err
 	}
 	all := file.registersOf(pack)
-	for _, c := range pack.Collections {
+	for _, c := range slices.Concat(pack.Collections, pack.SafeCopies) {
 		listed := slices.ContainsFunc(all, func(r *register) bool { return r.ID == c.ID })
 		if counted := countedOnly(c); counted != nil {
 			all = append(all, &register{ID: c.ID, collection: counted, Phrases: file.People[c.ID]})
