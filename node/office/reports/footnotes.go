@@ -40,6 +40,16 @@ func (p *ReportPage) shortfalls() (lines []string) {
 	return lines
 }
 
+// legendOf explains ≥ in a workbook that has it, in the words of the page.
+func legendOf(book *form.Book) []string {
+	for _, cell := range book.LowerBounds() {
+		if strings.HasPrefix(cell[1], "≥") {
+			return []string{"≥: còn nơi đang thống kê, số thật có thể lớn hơn."}
+		}
+	}
+	return nil
+}
+
 // options says where a draft's cells count otherwise than the figures do.
 func (w *filling) options() (lines []string) {
 	said := map[string]bool{}

@@ -1,12 +1,16 @@
 package reports_test
 
 import (
+	"bytes"
+	"errors"
 	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/xuri/excelize/v2"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -130,7 +134,7 @@ func (w *cold) sendUp() (province, centre *reports.ReportPage) {
 func TestTheHamletsNumbersReachTheCentreAndSayWhatTheyLack(t *testing.T) {
 	w := newCold(t, coldForm)
 	asked := w.askHamlets("Hạ", "Trung", "Thượng", "Đoài")
-	want := []string{"Trâu chết, Số lượng/con", "Bò chết, Số lượng/con", "Thiệt hại, Số lượng/đồng", "Dê chết/con"}
+	want := []string{"Trâu chết/con", "Bò chết/con", "Thiệt hại/đồng", "Dê chết/con"}
 	if !slices.Equal(asked, want) {
 		t.Errorf("asked %q, want %q", asked, want)
 	}
@@ -244,4 +248,42 @@ func TestAskingTheHamletsLeavesASentReportAsItIs(t *testing.T) {
 	if got := inWorkbook(page, "C4") + inWorkbook(page, "B10"); page.Editing || got != "" {
 		t.Errorf("the report is editing: %v, and has %q", page.Editing, got)
 	}
+}
+
+func TestAWorkbookExplainsItsLowerBounds(t *testing.T) {
+	w := newCold(t, coldForm)
+	explains := func(p peer) bool {
+		file := must(excelize.OpenReader(bytes.NewReader(must(w.page(p).Workbook()))))
+		return len(must(file.SearchSheet(file.GetSheetName(0), "^≥: còn nơi đang thống kê", true))) == 1
+	}
+	if w.enter(w.a, "C3=2"); explains(w.a) {
+		t.Error("a workbook without ≥ explains it")
+	}
+	if w.play("a C3=≥2, meet"); !explains(w.a) || !explains(w.hub) {
+		t.Errorf("≥ is explained at the office: %v, at the province: %v", explains(w.a), explains(w.hub))
+	}
+}
+
+func TestTheListSaysThatASentReportHasNewsFromTheHamlets(t *testing.T) {
+	w := newCold(t, coldForm)
+	want := func(when string, news bool) {
+		list := must(w.a.List())
+		if check(w.a.MarkNews(t.Context(), list)); list[0].HamletNews != news {
+			t.Errorf("%s, the list has news: %v", when, !news)
+		}
+	}
+	w.askHamlets("Hạ", "Trung")
+	w.phone("Hạ", "1: 4")
+	w.takeProposed()
+	w.play("a , meet")
+	want("after sending", false)
+	late := w.phone("Trung", "1: 1")
+	want("after a late answer", true)
+	check(w.a.TakeReplies(t.Context(), w.id, w.page(w.a).Hamlets.Version, nil))
+	want("after declining it", false)
+	w.phone("Trung", "1: 2", late)
+	want("after a correction", true)
+	w.nodes.Advance(31 * 24 * time.Hour)
+	w.a.Replies = func(string) ([]reports.Replies, error) { return nil, errors.New("an old report is read") }
+	want("after a month", false)
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/downlink"
@@ -115,4 +116,29 @@ func (d *Desk) TakeReplies(ctx context.Context, id, seen string, cells []string)
 		w.take(taken)
 		return d.keep(w, 0)
 	})
+}
+
+// newsFor is as long as a draft is kept, which remembers the offers that were declined.
+const newsFor = 30 * 24 * time.Hour
+
+// MarkNews sets HamletNews in an office's list. It reads only the recently sent reports for which hamlets were asked.
+func (d *Desk) MarkNews(ctx context.Context, list []Report) error {
+	for i, r := range list {
+		if d.Replies == nil || r.Disaster || r.SentMS < d.Now().Add(-newsFor).UnixMilli() {
+			continue
+		}
+		replies, err := d.Replies(r.ID)
+		if err == nil && len(replies) > 0 {
+			err = d.edit(ctx, r.ID, func(w *filling) error {
+				offer := w.offer()
+				list[i].HamletNews = offer != nil && offer.IsNew
+				return nil
+			})
+		}
+		// A report that can't be read yet says so when it is opened, and must not hide the others.
+		if err != nil && node.CodeOf(err) != node.Unavailable {
+			return err
+		}
+	}
+	return nil
 }

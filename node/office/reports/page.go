@@ -3,6 +3,7 @@ package reports
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/downlink"
@@ -184,7 +185,7 @@ func (p *ReportPage) Workbook() ([]byte, error) {
 	if p.NoTotal != nil {
 		return nil, &node.Error{Code: node.TooLarge, Message: node.Text(*p.NoTotal)}
 	}
-	p.book.SetFootnotes(p.Footnotes)
+	p.book.SetFootnotes(slices.Concat(p.Footnotes, legendOf(p.book)))
 	return p.book.Bytes()
 }
 

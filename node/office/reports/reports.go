@@ -360,6 +360,8 @@ type Report struct {
 	Own    bool        `json:"own,omitempty" doc:"The office's form, which isn't sent. Removing closes it."`
 	Source *FormSource `json:"source,omitempty"`
 
+	HamletNews bool `json:"hamlet_news,omitempty" doc:"In a list: the hamlets have other numbers than were sent."`
+
 	Approval string `json:"approval,omitempty" enum:"approved,outdated" doc:"In the list: of its total for the centre."`
 }
 

@@ -56,12 +56,19 @@ func (f *Form) Question(in *Input, ofColumn bool) (label, unitName string) {
 			headings[i] = words
 		}
 	}
+	if telling := slices.DeleteFunc(slices.Clone(headings), saysOnlyNumber); len(telling) > 0 {
+		headings = telling
+	}
 	label = strings.Join(headings, ", ")
 	isMultiple := unit.Per == "" && (unit.Base == units.Dong || units.IsCount(unit.Base))
 	if (isMultiple || unitName == "") && units.In(label).Base == "" {
 		unitName = cmp.Or(baseName(unit), unitName)
 	}
 	return cmp.Or(label, in.Cell()), unitName
+}
+
+func saysOnlyNumber(heading string) bool {
+	return slices.Contains([]string{"so luong", "so lieu", "ket qua", "gia tri"}, Plain(heading))
 }
 
 func baseName(u units.Unit) string {

@@ -31,7 +31,11 @@ type ownFormsInput struct {
 func (h Handlers) ownForms(
 	ctx context.Context, _ route.Caller, in *ownFormsInput,
 ) (jsontype.List[reports.Report], error) {
-	return h.desk().OwnForms(ctx, in.All)
+	list, err := h.desk().OwnForms(ctx, in.All)
+	if err != nil {
+		return nil, err
+	}
+	return list, h.desk().MarkNews(ctx, list)
 }
 
 type ownFormOrder struct {

@@ -106,13 +106,18 @@ type (
 
 type listInput struct {
 	Commune string `query:"commune" maxLength:"16" doc:"Only this commune's reports, each as it stands for it."`
+	News    bool   `query:"news" doc:"Also find out which reports have news from the hamlets."`
 }
 
-func (h Handlers) list(_ context.Context, _ route.Caller, in *listInput) (jsontype.List[reports.Report], error) {
+func (h Handlers) list(ctx context.Context, _ route.Caller, in *listInput) (jsontype.List[reports.Report], error) {
 	if in.Commune != "" {
 		return h.desk().ListFor(in.Commune)
 	}
-	return h.desk().List()
+	list, err := h.desk().List()
+	if err == nil && in.News {
+		err = h.desk().MarkNews(ctx, list)
+	}
+	return list, err
 }
 
 func cellValues(cells map[string]string) (form.Values, error) {
