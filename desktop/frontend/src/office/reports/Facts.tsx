@@ -32,6 +32,7 @@ export function Facts({ report, withDeadline = true, withCount = true, children 
       {!province && report.sent_ms > 0 && (
         <span>{t(unsent ? 'relief.keptAt' : 'reports.sentAt', { at: showMoment(report.sent_ms) })}</span>
       )}
+      {report.hamlet_news && <b>{t('reports.hamlets.listed')}</b>}
       {withDeadline && report.due_ms > 0 && (
         <b data-late={late}>{t(late ? 'reports.overdue' : 'reports.due', { at: showMoment(report.due_ms) })}</b>
       )}

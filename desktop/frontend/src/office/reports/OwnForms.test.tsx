@@ -1,12 +1,14 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
+import type { Rec } from '../../base/api/types'
 import type { FakeApi } from '../../testkit/calls'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
-import { OwnActions } from './OwnForms'
+import { Sendings } from './cards'
+import { OwnActions, OwnForms } from './OwnForms'
 import { useReportChange } from './queries'
-import type { Report } from './calls'
+import type { Report, ReportPage } from './calls'
 
 const report = { id: 'own-1', title: 'Biểu 1/SNN', own: true, closed: false } as Report
 const Actions = ({ of = report }) => <OwnActions report={of} editing={false} change={useReportChange(of.id)} />
@@ -59,4 +61,48 @@ it('makes the reply to the source if there is none, and only once if attaching h
     Loai: 'CV',
     TrichYeu: 'Trả lời văn bản 7 về việc báo cáo đàn trâu',
   })
+})
+
+it.each([
+  ['draft', ['detach old', 'attach to v2']],
+  ['issued', ['attach to v1']],
+])('replaces the form’s earlier copy only in a draft: %s', async (TrangThai, want) => {
+  const files = [
+    { name: 'Biểu 1-SNN.xlsx', hash: 'old' },
+    { name: 'Công văn.docx', hash: 'other' },
+  ]
+  const values = { TrichYeu: 'Trả lời Sở', TrangThai }
+  const reply = { ...boat(), collection: 'outgoing', id: 'o3', version: 'v1', values, files } as Rec
+  const done: string[] = []
+  const api = fakeApi({
+    search: () => Promise.resolve({ items: [reply], total: 1, next: null, as_of_ms: 0 }),
+    record: () => Promise.resolve(reply),
+    reportWorkbook: () => Promise.resolve(new Blob(['book'])),
+    detachFile: (_collection, _id, hash) => {
+      done.push(`detach ${hash}`)
+      return Promise.resolve({ ...reply, version: 'v2' })
+    },
+    attachFile: ({ version }) => {
+      done.push(`attach to ${version}`)
+      return Promise.resolve(reply)
+    },
+  })
+  await draw(<Actions />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: 'Đính kèm vào văn bản trả lời' }))
+  const option = await screen.findByRole('option', { name: 'Trả lời Sở' })
+  await userEvent.selectOptions(screen.getByLabelText('Văn bản trả lời'), option)
+  await userEvent.click(screen.getByRole('button', { name: 'Đính kèm' }))
+  await waitFor(() => expect(done).toEqual(want))
+})
+
+it.each([true, false])('says that the province has the figures only of a report; own: %s', async (own) => {
+  const page = { report: { ...report, own }, sendings: [{ at_ms: 1, by: 'Hoa', tick: 'province' }] } as ReportPage
+  await draw(<Sendings page={page} shown={undefined} onOpen={() => {}} />)
+  expect(screen.queryAllByText('tỉnh đã nhận')).toHaveLength(own ? 0 : 1)
+})
+
+it('says in the list that the hamlets have new numbers', async () => {
+  const ownForms = () => Promise.resolve([{ ...report, asked_ms: 1, hamlet_news: true }])
+  await draw(<OwnForms nameWidth="45%" />, { api: fakeApi({ ownForms }) })
+  expect(await screen.findByText('các thôn có số mới')).toBeDefined()
 })

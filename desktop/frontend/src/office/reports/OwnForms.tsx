@@ -107,8 +107,11 @@ function AttachDialog({ report: { id, title, source }, close }: { report: Report
   const attach = useMutation({
     mutationFn: async () => {
       const workbook = await api.reportWorkbook(id, {})
-      const reply = await (chosen === '' ? makeReply() : api.record(outgoing, chosen))
+      let reply = await (chosen === '' ? makeReply() : api.record(outgoing, chosen))
       const name = `${title.replace(/[\\/:*?"<>|]/g, '-').slice(0, 100)}.xlsx`
+      // The earlier copy goes first, so that a failure can't leave two. The form can always make it again.
+      for (const file of reply.values['TrangThai'] === 'draft' ? (reply.files ?? []) : [])
+        if (file.name === name) reply = await api.detachFile(outgoing, reply.id, file.hash)
       return api.attachFile(reply, new File([workbook], name, { type: workbook.type }))
     },
     onSuccess: (reply) => {
@@ -128,6 +131,7 @@ function AttachDialog({ report: { id, title, source }, close }: { report: Report
     >
       <NativeSelect
         label={t('reports.own.reply')}
+        description={chosen !== '' && t('reports.own.replaces')}
         value={chosen}
         data={[
           { value: '', label: t('reports.own.write') },

@@ -39,7 +39,7 @@ function List() {
   const { may } = useRights()
   const province = useSeat() === 'province'
   const joined = Boolean(useNode().data?.province)
-  const reports = useReports()
+  const reports = useReports(true, !province)
   const now = useNow()
   const [disaster, setDisaster] = useState(false)
   const columns: Column<NonNullable<typeof reports.data>[number]>[] = [

@@ -27,3 +27,18 @@ it.each([
   await draw(<Warnings page={page as unknown as ReportPage} />)
   expect(screen.getByText(/^Chưa khớp/).closest('[data-tone]')?.textContent).toMatch(said)
 })
+
+it('says how many cells wait for hamlets, and asks for no 0 in an unused row', async () => {
+  const row = (...values: string[]) => ({
+    cells: values.map((value, i) => ({
+      input: { name: 'Ô', kind: i === 0 ? 'text' : 'number', origin: value ? 'typed' : 'empty', value },
+    })),
+  })
+  const rows = [row('Hạ', '1', ''), row('Trung', 'Đang thống kê', 'Đang thống kê'), row('', '', '')]
+  const page = { report: { title: 'Rét' }, blocks: [{ rows, next_row: 'B5+1' }], hamlets: { cells: [] } }
+  await draw(<SendButton id="r" page={page as unknown as ReportPage} saving={false} />, { api: fakeApi() })
+  fireEvent.click(screen.getByRole('button', { name: 'Gửi tỉnh' }))
+  const said = (await screen.findByRole('dialog')).textContent
+  expect(said).toMatch(/2 ô còn chờ số của các thôn.*1 ô số còn trống/)
+  expect(said).not.toContain('bằng chữ')
+})

@@ -9,7 +9,15 @@ import { DialogSubject } from '../../base/ui/Dialog'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Differences } from './Differences'
-import { answeredInWords, cellsOf, tally, useReportChange, useUnsent } from './queries'
+import {
+  answeredInWords,
+  cellsOf,
+  tally,
+  useReportChange,
+  useUnsent,
+  waitsForHamlets,
+  withoutSpareRows,
+} from './queries'
 import { type ReportPage, reportsCalls } from './calls'
 import { ShortNote } from '../dossiers/portal/ShortLists'
 import { reportsTexts } from './texts'
@@ -21,7 +29,8 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
   const send = useReportChange(id)
   const [opened, setOpened] = useState(false)
   const [final, setFinal] = useState(false)
-  const { last, empty, register } = tally(page)
+  const { last, empty, register } = tally(withoutSpareRows(page))
+  const waiting = cellsOf(page).filter((cell) => waitsForHamlets(page, cell)).length
   const inWords = answeredInWords(page)
   const { disaster, own, to } = page.report
   const unsent = useUnsent(page.report)
@@ -49,6 +58,7 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
         {page.hamlets?.is_new && <Note tone="wait">{t('reports.hamlets.news', { n: page.hamlets.cells.length })}</Note>}
         <WrongCell page={page} />
         <Warnings page={page} />
+        {waiting > 0 && <Note tone="wait">{t('reports.hamlets.waiting', { n: waiting })}</Note>}
         {inWords.length > 0 && !own && (
           <Note tone="wait">{t('reports.inWords', { n: inWords.length, name: inWords[0] })}</Note>
         )}

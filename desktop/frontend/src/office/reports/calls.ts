@@ -30,7 +30,7 @@ export type ReportChange = Schemas['FillReportInputBody']
 export type Which = { commune?: string; sending?: number }
 
 export const reportsCalls = ({ client, run }: Transport) => ({
-  reports: () => run(client.GET('/api/v0/reports')),
+  reports: (news = false) => run(client.GET('/api/v0/reports', { params: { query: news ? { news } : {} } })),
   communeReports: (commune: string) => run(client.GET('/api/v0/reports', { params: { query: { commune } } })),
   report: (id: string, query: Which) => run(client.GET('/api/v0/reports/{id}', { params: { path: { id }, query } })),
   reportWorkbook: (id: string, query: Which) =>

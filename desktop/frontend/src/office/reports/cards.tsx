@@ -121,7 +121,7 @@ export function Sendings({
         {t('reports.sending', { n: i + 1, at: showMoment(at) })}
       </button>
       <small>{final ? `${by} · ${t('reports.isFinal')}` : by}</small>
-      <TickMark tick={tick} />
+      {!report.own && <TickMark tick={tick} />}
     </li>
   ))
   return (

@@ -8,9 +8,10 @@ import { useKeepsHouseholds } from '../people/households/rights'
 import { type Report, type ReportCell, type ReportPage, type Which, reportsCalls } from './calls'
 import type { reportsFirstTexts } from './texts.first'
 
-export function useReports(enabled = true) {
+/** The hamlets' news takes longer to find, so only the list of reports asks for it. */
+export function useReports(enabled = true, news = false) {
   const api = useApi(reportsCalls)
-  return useQuery({ queryKey: ['records', 'reports'], queryFn: () => api.reports(), enabled })
+  return useQuery({ queryKey: ['records', 'reports', news], queryFn: () => api.reports(news), enabled })
 }
 
 /** False at an office that is known to work alone, where a report is recorded and printed instead of sent. */
@@ -85,13 +86,27 @@ export function tally(page: ReportPage) {
   return { all: figures.length, register: count('register'), last: count('last'), empty: count('empty') }
 }
 
+/** The page without the rows that a list has to spare. A list without any entry keeps them. */
+export function withoutSpareRows(page: ReportPage): ReportPage {
+  const blocks = page.blocks.map((block) => {
+    const used = block.rows.filter(({ cells }) => cells.some(({ input }) => input?.value))
+    return block.next_row !== undefined && used.length > 0 ? { ...block, rows: used } : block
+  })
+  return { ...page, blocks }
+}
+
+export const waitsForHamlets = (page: ReportPage, { input }: ReportCell) =>
+  page.hamlets !== undefined && input?.value === 'Đang thống kê'
+
 /** The names of the number cells that the officer has answered in words, which no sum includes. */
 export const answeredInWords = (page: ReportPage) =>
-  cellsOf(page).flatMap(({ input }) =>
-    input?.kind === 'number' && input.origin === 'typed' && !input.fault && !/^(≥ )?-?\d+(,\d+)?$/.test(input.value)
-      ? [input.name]
-      : [],
-  )
+  cellsOf(page)
+    .filter((cell) => !waitsForHamlets(page, cell))
+    .flatMap(({ input }) =>
+      input?.kind === 'number' && input.origin === 'typed' && !input.fault && !/^(≥ )?-?\d+(,\d+)?$/.test(input.value)
+        ? [input.name]
+        : [],
+    )
 
 const maxBytes = 512 << 10
 
