@@ -1,7 +1,7 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Rec } from '../../base/api/types'
+import type { Rec, RecordFile } from '../../base/api/types'
 import type { FakeApi } from '../../testkit/calls'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
@@ -72,7 +72,8 @@ it.each([
     { name: 'Công văn.docx', hash: 'other' },
   ]
   const values = { TrichYeu: 'Trả lời Sở', TrangThai }
-  const reply = { ...boat(), collection: 'outgoing', id: 'o3', version: 'v1', values, files } as Rec
+  const reply = { ...boat(), collection: 'outgoing', id: 'o3', version: 'v1', values } as Rec
+  reply.files = files as RecordFile[]
   const done: string[] = []
   const api = fakeApi({
     search: () => Promise.resolve({ items: [reply], total: 1, next: null, as_of_ms: 0 }),
