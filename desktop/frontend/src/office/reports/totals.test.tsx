@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
 import { fakeDrafts } from '../../testkit/drafts'
+import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { OneReport } from './OneReport'
 import { RequestPage } from './RequestPage'
@@ -26,7 +27,8 @@ it('shows the trial total again when a column is no longer added, and makes a ce
     const tying = { lines, figures: [], registers: [], total, ...days }
     return Promise.resolve(pageWith({ blocks: table('C4', ''), tying }))
   })
-  await draw(<RequestPage />, { api: fakeApi({ ...fakeDrafts().calls, previewReport }) })
+  const node = () => Promise.resolve({ ...nodeState, role: 'province' as const })
+  await draw(<RequestPage />, { api: fakeApi({ ...fakeDrafts().calls, node, previewReport }) })
   await upload()
   const trial = within(await screen.findByRole('region', { name: reportsTexts.vi.totals.trial }))
   expect(trial.getByText('30').previousSibling?.textContent).toBe('10 và 20')
