@@ -10636,6 +10636,8 @@ export interface components {
 			/** @description Where the answers go in the report. No phone gets it. */
 			place?: string;
 			unit?: string;
+			/** @description The node sets it: the question counts things, so it takes no fraction. */
+			whole?: boolean;
 		};
 		HamletRequest: {
 			/** Format: int64 */
@@ -15898,6 +15900,8 @@ export interface components {
 			from: string;
 			/** @description The province has passed it on from the centre. */
 			from_centre?: boolean;
+			/** @description In a list: the hamlets have other numbers than were sent. */
+			hamlet_news?: boolean;
 			/** @description An office's list of affected households offers it numbers. */
 			households?: boolean;
 			id: string;
@@ -17628,6 +17632,8 @@ export interface components {
 			columns: components["schemas"]["ShownColumn"][];
 			/** @enum {string} */
 			format: "xlsx" | "csv";
+			/** @description Above a workbook's table. Not logged. */
+			heading?: string;
 			/** @description Texts, numbers and nulls. */
 			rows: (unknown[] | null)[];
 			title: string;
@@ -30499,6 +30505,8 @@ export interface operations {
 			query?: {
 				/** @description Only this commune's reports, each as it stands for it. */
 				commune?: string;
+				/** @description Also find out which reports have news from the hamlets. */
+				news?: boolean;
 			};
 			header?: never;
 			path?: never;
