@@ -73,7 +73,8 @@ func hasOnlyOlderMain(machines []Machine) bool {
 
 func (a *Attention) backlogItem(b queues.Backlog) officestatus.AttentionItem {
 	item := officestatus.NewItem(trouble.Backlog, a.Level, b.ID, "", b.Count)
-	days := (b.UntilMS - b.SinceMS) / dayMS
+	_, offset := time.UnixMilli(b.UntilMS).In(a.Pack().Zone()).Zone()
+	days := (b.UntilMS+1000*int64(offset))/dayMS - (b.SinceMS+1000*int64(offset))/dayMS // by the calendar, as lists count
 	item.SinceMS, item.Text = b.SinceMS, node.Text{
 		VI: fmt.Sprintf("%s quá %d ngày làm việc: %d, lâu nhất %d ngày", b.Name.VI, b.Days, b.Count, days),
 		EN: fmt.Sprintf("%s for over %d working days: %d, the oldest for %d days", b.Name.EN, b.Days, b.Count, days),

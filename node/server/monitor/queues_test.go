@@ -129,7 +129,7 @@ func TestARecordIsInOneQueueAndARestrictedOneInNone(t *testing.T) {
 	p.syncAfter(3 * week)
 	p.wantBacklogs("after three weeks",
 		"Petitions given to nobody for over 5 working days: 2, the oldest for 21 days",
-		"Petitions overdue for over 10 working days: 1, the oldest for 20 days")
+		"Petitions overdue for over 10 working days: 1, the oldest for 21 days")
 	p.box.Write(engine.Change{Collection: "petitions", Record: &held, Values: values{"HanChe": true}})
 	p.sync()
 	p.wantBacklogs("after one was restricted",

@@ -58,6 +58,8 @@ const scoresWaiting = answer({
   with_heads: [{ period: '2026-10', sheets: 3 }],
   changed: [{ period: '2026-09', key: 'k' }],
 })
+const requests = [{ id: 'q', title: 'due-request', answered: 1, hamlets: 2 }]
+const hamletCounts = answer({ in_use: true, waiting: 77, settled: 0, requests })
 const inbox = { forks: 0, refused: 0, edited: 0, late: 0, numbers: 0, overfull: 0, conflicts: 4, counted_to: 1000 }
 const directives = [
   { id: 'a', text: 'new-directive', reminded: false },
@@ -82,12 +84,12 @@ const kinds: Record<keyof Sources['errands'] | keyof Sources['others'], Kind> = 
   hamletForms: {
     mayAct: writes,
     texts: ['77 '],
-    answers: { hamletCounts: answer({ in_use: true, waiting: 77, settled: 0 }) },
+    answers: { hamletCounts },
   },
   hamletQuestions: {
     mayAct: writes,
     texts: ['due-request'],
-    answers: { waitingHamletRequests: answer({ items: [{ id: 'q', title: 'due-request', answered: 1, hamlets: 2 }] }) },
+    answers: { hamletCounts },
   },
   yearEnd: { mayAct: leads, texts: ['Còn 7 sổ chưa khóa'], answers: { booksDue: answer({ year: 2025, open: 7 }) } },
   documents: {

@@ -35,7 +35,6 @@ import type { editorCalls } from '../office/registers/definitions/editor/calls'
 import type { directivesCalls } from '../office/directives/calls'
 import type { dispatchCalls } from '../office/documents/dispatch/calls'
 import type { hamletCountCalls } from '../office/people/hamletforms/queries'
-import type { waitingRequestsCalls } from '../office/people/hamletquestions/queries'
 import type { importsCalls } from '../office/imports/calls'
 import type { inboxCalls } from '../office/registers/inbox/calls'
 import type { mergersCalls } from '../office/mergers/calls'
@@ -103,7 +102,6 @@ export type FakeApi = Api &
   ReturnType<typeof emergenciesCalls> &
   ReturnType<typeof firewallCalls> &
   ReturnType<typeof hamletCountCalls> &
-  ReturnType<typeof waitingRequestsCalls> &
   ReturnType<typeof handbackCalls> &
   ReturnType<typeof householdListsCalls> &
   ReturnType<typeof importsCalls> &

@@ -53,6 +53,8 @@ type Service struct {
 	PhoneAddress func(fields.Records) (string, error)
 	// Officers returns those who can have drafts on this machine.
 	Officers func() []auth.Officer
+	// Requests returns the requests to hamlets that wait, so that a first page asks about hamlets once. It may be nil.
+	Requests func() ([]HamletRequestLine, error)
 	// Unprotected is set on a machine that may not save households.
 	Unprotected bool
 

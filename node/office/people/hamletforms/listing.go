@@ -122,6 +122,22 @@ type HamletFormCounts struct {
 	InUse   bool `json:"in_use" doc:"The province has switched phones on, or the office has a form."`
 	Waiting int  `json:"waiting" doc:"Of those that the officer may see."`
 	Settled int  `json:"settled" doc:"The entered and returned forms that an administrator can erase."`
+
+	Requests []HamletRequestLine `json:"requests,omitempty" doc:"The open ones that are due, or have differing answers."`
+}
+
+// HamletRequestLine is a request of package hamletquestions in a list.
+type HamletRequestLine struct {
+	ID        string `json:"id"`
+	Title     string `json:"title"`
+	AskedMS   int64  `json:"asked_ms"`
+	DueMS     int64  `json:"due_ms,omitempty"`
+	Notice    bool   `json:"notice"`
+	Closed    bool   `json:"closed"`
+	Withdrawn bool   `json:"withdrawn"`
+	Hamlets   int    `json:"hamlets"`
+	Answered  int    `json:"answered"`
+	Differs   bool   `json:"differs" doc:"Some hamlet's answers differ."`
 }
 
 type countInput struct {
@@ -137,6 +153,11 @@ func (s *Service) count(ctx context.Context, caller route.Caller, in *countInput
 	for _, r := range v.index.rows {
 		if reads && v.index.waits(r) && v.sees(r) {
 			out.Waiting++
+		}
+	}
+	if reads && s.Requests != nil {
+		if out.Requests, err = s.Requests(); err != nil {
+			return out, err
 		}
 	}
 	address, err := s.PhoneAddress(s.Unfiltered)

@@ -33,7 +33,7 @@ func (s *Service) formRoutes() []route.Route {
 	together.Slow = true
 	return route.Group(route.TagWork, route.Office,
 		route.New(route.Get("/hamlet-forms", route.Anyone, "count-hamlet-forms",
-			"How many forms from hamlets wait for the officer. It names nobody."), s.count),
+			"How many forms from hamlets wait for the officer, and which requests to them. It names nobody."), s.count),
 		route.New(route.Post("/hamlet-forms/search", schema.Read, "search-hamlet-forms",
 			"The forms from hamlets that the officer may see, dangers and casualties first."), s.search),
 		route.New(route.Get(one, schema.Read, "hamlet-form",

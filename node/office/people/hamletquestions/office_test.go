@@ -261,7 +261,7 @@ func TestAnAnswerThatArrivesWhileSheTypesIsAQuestion(t *testing.T) {
 	w.phone(id, "Hạ", buffaloes("7"))
 	w.syncAll()
 	testkit.Check(t, w.box.TypeIn(t.Context(), "Hoa", id, HamletAnswerEntry{Hamlet: "Hạ", Values: buffaloes("5")}))
-	if waiting := testkit.Must(w.box.Waiting()).Items; len(waiting) != 1 || !waiting[0].Differs {
+	if waiting := testkit.Must(w.box.Waiting()); len(waiting) != 1 || !waiting[0].Differs {
 		t.Errorf("her first page has %+v", waiting)
 	}
 	parttest.WantWaiting(t, w.box.Part(), 1)
@@ -275,7 +275,7 @@ func TestAnAnswerThatArrivesWhileSheTypesIsAQuestion(t *testing.T) {
 func TestARequestWaitsFromTheDayBeforeItsDeadlineUntilItIsClosed(t *testing.T) {
 	w := newColdWeek(t)
 	id := w.ask()
-	waiting := func() int { return len(testkit.Must(w.box.Waiting()).Items) }
+	waiting := func() int { return len(testkit.Must(w.box.Waiting())) }
 	early := waiting()
 	w.Advance(25 * time.Hour)
 	due := waiting()

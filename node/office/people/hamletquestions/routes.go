@@ -39,9 +39,6 @@ func (s *Service) Routes() []route.Route {
 			func(ctx context.Context, _ route.Caller, in *listInput) (HamletRequests, error) {
 				return s.List(ctx, in.Cursor)
 			}),
-		route.New(route.Get("/hamlet-questions-waiting", schema.Read, "waiting-hamlet-requests",
-			"The open requests that are due, or have differing answers.").With(route.Policy{Impersonal: true}),
-			func(context.Context, route.Caller, *struct{}) (HamletRequests, error) { return s.Waiting() }),
 		route.New(route.Get(one, schema.Read, "hamlet-grid", "A request with each hamlet's answers, and their totals."),
 			func(ctx context.Context, _ route.Caller, in *idInput) (HamletGrid, error) { return s.View(ctx, in.ID) }),
 		route.New(route.Post(all, schema.Write, "ask-hamlets", "Ask some hamlets, or send them a notice.").

@@ -120,18 +120,7 @@ func (s *Service) obstacles(ctx context.Context, r HamletRequest) (func(hamlet s
 }
 
 // HamletRequestLine is a request in a list.
-type HamletRequestLine struct {
-	ID        string `json:"id"`
-	Title     string `json:"title"`
-	AskedMS   int64  `json:"asked_ms"`
-	DueMS     int64  `json:"due_ms,omitempty"`
-	Notice    bool   `json:"notice"`
-	Closed    bool   `json:"closed"`
-	Withdrawn bool   `json:"withdrawn"`
-	Hamlets   int    `json:"hamlets"`
-	Answered  int    `json:"answered"`
-	Differs   bool   `json:"differs" doc:"Some hamlet's answers differ."`
-}
+type HamletRequestLine = hamletforms.HamletRequestLine
 
 // HamletRequests is a part of the list of requests.
 type HamletRequests struct {
@@ -172,15 +161,14 @@ func (s *Service) List(ctx context.Context, cursor string) (HamletRequests, erro
 const day = 24 * time.Hour
 
 // Waiting returns the open requests that are due within a day, or have differing answers.
-func (s *Service) Waiting() (HamletRequests, error) {
+func (s *Service) Waiting() (lines []HamletRequestLine, err error) {
 	grids, err := s.recentGrids()
-	list := HamletRequests{Items: []HamletRequestLine{}}
 	for _, grid := range grids {
 		if line := lineOf(grid); line.Differs || line.DueMS <= s.Now().Add(day).UnixMilli() {
-			list.Items = append(list.Items, line)
+			lines = append(lines, line)
 		}
 	}
-	return list, err
+	return lines, err
 }
 
 // recentGrids returns those of the open requests. One that nobody closes is left out a month after its deadline.

@@ -35,7 +35,7 @@ var (
 	nobodyQueue   = queue("nobody", 5, "chưa giao cho ai", "given to nobody")
 	undatedQueue  = queue("undated", 20, "không có hạn và không ai xử lý", "without a deadline and untouched")
 	papersQueue   = queue("papers", 40, "chờ dân bổ sung giấy tờ", "waiting for the citizen's papers")
-	readyQueue    = queue("ready", 40, "đã xong mà chưa trả kết quả", "finished and not handed over")
+	readyQueue    = queue("ready", 40, "chưa trả kết quả", "finished and not handed over")
 	unissuedQueue = queue("unissued", 5, "đã ký mà chưa ban hành", "signed and not issued")
 	officialQueue = queue("official", 20, "chưa nhập lên Cổng", "not entered in the national portal")
 	conflictQueue = queue("conflicts", 5, "Bản ghi bị sửa khác nhau chưa ai quyết định", "Unsettled conflicts")

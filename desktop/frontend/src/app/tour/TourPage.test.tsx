@@ -30,7 +30,7 @@ it('shows the progress, and opens only the roles and steps whose machines are re
   expect(button('Vào vai trung ương').disabled).toBe(true)
   expect(screen.getAllByRole('button', { name: 'Cắt mạng' })).toHaveLength(2)
   const starts = screen.getAllByRole<HTMLButtonElement>('button', { name: 'Bắt đầu' })
-  expect(starts.map(({ disabled }) => disabled)).toEqual([false, false, false, false, false, false, true])
+  expect(starts.map(({ disabled }) => disabled)).toEqual([false, false, false, false, false, false, false, true])
 })
 
 it('shows saves waiting behind a cut link, and arriving once it is restored', async () => {

@@ -2051,7 +2051,7 @@ export interface paths {
 			path?: never;
 			cookie?: never;
 		};
-		/** How many forms from hamlets wait for the officer. It names nobody. */
+		/** How many forms from hamlets wait for the officer, and which requests to them. It names nobody. */
 		get: operations["count-hamlet-forms"];
 		put?: never;
 		post?: never;
@@ -2259,26 +2259,6 @@ export interface paths {
 		 * @description Needs the right write.
 		 */
 		post: operations["ask-hamlets"];
-		delete?: never;
-		options?: never;
-		head?: never;
-		patch?: never;
-		trace?: never;
-	};
-	"/api/v0/hamlet-questions-waiting": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		/**
-		 * The open requests that are due, or have differing answers.
-		 * @description Needs the right read.
-		 */
-		get: operations["waiting-hamlet-requests"];
-		put?: never;
-		post?: never;
 		delete?: never;
 		options?: never;
 		head?: never;
@@ -10446,6 +10426,8 @@ export interface components {
 		HamletFormCounts: {
 			/** @description The province has switched phones on, or the office has a form. */
 			in_use: boolean;
+			/** @description The open ones that are due, or have differing answers. */
+			requests?: components["schemas"]["HamletRequestLine"][] | null;
 			/**
 			 * Format: int64
 			 * @description The entered and returned forms that an administrator can erase.
@@ -23273,35 +23255,6 @@ export interface operations {
 				};
 				content: {
 					"application/json": components["schemas"]["HamletRequestSaved"];
-				};
-			};
-			/** @description A problem */
-			default: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/problem+json": components["schemas"]["Problem"];
-				};
-			};
-		};
-	};
-	"waiting-hamlet-requests": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		requestBody?: never;
-		responses: {
-			/** @description OK */
-			200: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/json": components["schemas"]["HamletRequests"];
 				};
 			};
 			/** @description A problem */

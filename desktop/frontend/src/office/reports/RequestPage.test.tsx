@@ -69,7 +69,7 @@ it('makes an office’s own form of an attachment, and asks no commune', async (
     addOwnForm,
   })
   await draw(<RequestPage />, { api })
-  await userEvent.click(await screen.findByRole('button', { name: 'Xác nhận và điền' }))
+  await userEvent.click(await screen.findByRole('button', { name: 'Bắt đầu điền' }))
   await waitFor(() => expect(location.pathname).toBe('/reports/own-1'))
   const source = { collection: 'documents', record: 'd1', file: 'h1' }
   expect(addOwnForm).toHaveBeenCalledWith({ workbook: btoa('book'), ties: [], title: 'Báo cáo', ...days, source })

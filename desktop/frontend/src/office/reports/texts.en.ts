@@ -111,7 +111,7 @@ export default {
     own: {
       title: 'Departments’ forms',
       begin: 'Fill in an Excel form',
-      start: 'Confirm and fill in',
+      start: 'Start filling in',
       made: 'Begun on {{day}}',
       source: 'The record that it came with',
       unconfirmed: '{{n}} items aren’t confirmed. You will type their cells by hand.',

@@ -89,7 +89,7 @@ export const reportsTexts = defineTexts({
     own: {
       title: 'Biểu của sở, ngành',
       begin: 'Điền biểu Excel',
-      start: 'Xác nhận và điền',
+      start: 'Bắt đầu điền',
       made: 'Lập ngày {{day}}',
       source: 'Văn bản kèm biểu',
       unconfirmed: 'Còn {{n}} mục chưa xác nhận. Bạn sẽ điền tay các ô của những mục này.',

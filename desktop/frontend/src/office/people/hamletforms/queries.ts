@@ -1,8 +1,8 @@
 // What the first script needs. The other calls are in calls.ts, which loads with the pages.
 import { useQuery } from '@tanstack/react-query'
 import type { Transport } from '../../../base/api/calls'
-import { readsSettings } from '../../../base/api/changes'
-import { useApart, useApi, useNode } from '../../../base/api/queries'
+import { minuteMs, useApart, useApi, useNode } from '../../../base/api/queries'
+import { readsAnswers } from '../hamletquestions/queries'
 
 export const hamletFormsKey = ['records', 'hamlet-forms']
 
@@ -15,7 +15,8 @@ export function useHamletCounts() {
   const api = useApi(hamletCountCalls)
   const role = useNode().data?.role
   const enabled = !useApart() && role !== undefined && role !== 'province'
-  return useQuery({ queryKey: hamletFormsKey, queryFn: () => api.hamletCounts(), ...readsSettings, enabled }).data
+  const when = { ...readsAnswers, enabled, refetchInterval: 30 * minuteMs } // A request becomes due without a change.
+  return useQuery({ queryKey: hamletFormsKey, queryFn: () => api.hamletCounts(), ...when }).data
 }
 
 /** Names the draft with an officer's corrections to a form. */

@@ -13,7 +13,6 @@ import { hamletFormsPaths } from '../../../people/hamletforms/paths'
 import { useHamletCounts } from '../../../people/hamletforms/queries'
 import { hamletFormsFirstTexts } from '../../../people/hamletforms/texts.first'
 import { hamletQuestionsPaths } from '../../../people/hamletquestions/paths'
-import { useWaitingRequests } from '../../../people/hamletquestions/queries'
 import { hamletQuestionsFirstTexts } from '../../../people/hamletquestions/texts.first'
 import { total } from '../../../registers/inbox/counts'
 import { useInboxCounts } from '../../../registers/inbox/queries'
@@ -55,8 +54,7 @@ export function useQueue(enabled: boolean, limit = firstRows) {
   const reports = useReports(writes && inProvince)
   const books = useBooksDue(writes)
   const awaited = useAwaitedDirectives()
-  const forms = useHamletCounts()?.waiting ?? 0
-  const requests = useWaitingRequests(writes)
+  const { waiting: forms = 0, requests } = useHamletCounts() ?? {}
   const review = (sheets: Omit<Errand, 'name'>) => ({ ...sheets, name: t('queue.scores'), action: t('queue.review') })
   const { year, open = 0 } = books.data ?? {}
   const errands: Record<ErrandKind, Errand[]> = {
@@ -80,7 +78,7 @@ export function useQueue(enabled: boolean, limit = firstRows) {
     sheets: useWaitingSheets().map(review),
     changedSheets: useChangedSheets().map(review),
     hamletForms: [],
-    hamletQuestions: (requests.data?.items ?? []).map((line) => ({
+    hamletQuestions: (writes ? (requests ?? []) : []).map((line) => ({
       to: hamletQuestionsPaths.request(line.id),
       name: t('hamletQuestions.title'),
       text: line.title,
@@ -103,7 +101,7 @@ export function useQueue(enabled: boolean, limit = firstRows) {
     approvals,
     errands: { ...errands, headsSheets: useWaitingSheets('with_heads').map(review) },
     count: (approvals.data?.total ?? 0) + Object.values(errands).flat().length + messages.count,
-    error: approvals.error ?? messages.error ?? reports.error ?? books.error ?? awaited.error ?? requests.error,
+    error: approvals.error ?? messages.error ?? reports.error ?? books.error ?? awaited.error,
   }
 }
 
