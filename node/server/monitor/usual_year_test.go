@@ -255,7 +255,7 @@ func TestAnOrdinaryYearIsQuietAndItsPlantedTroublesAreNamed(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it generates a quarter of a million records")
 	}
-	// The seed is fixed, because with others an ordinary line may by chance fall into the weeks of a trouble.
+	// The seed is fixed. Seeds 4 to 6 are as quiet, but fail with a second line near a planted trouble.
 	const seed = 1
 	y := newYear(t, seed)
 	wants := map[string]string{

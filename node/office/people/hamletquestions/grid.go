@@ -201,6 +201,7 @@ func totalOf(rows []HamletRow, question int) (total HamletTotal) {
 		}
 		total.Hamlets++
 	}
-	total.Sum, _ = strconv.ParseFloat(strconv.FormatFloat(total.Sum, 'f', maxDecimals, 64), 64) // 0.1 + 0.2 is 0.3.
+	// This makes 0.1 + 0.2 exactly 0.3. A number that was just formatted always parses.
+	total.Sum, _ = strconv.ParseFloat(strconv.FormatFloat(total.Sum, 'f', maxDecimals, 64), 64)
 	return total
 }
