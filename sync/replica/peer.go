@@ -3,6 +3,7 @@ package replica
 import (
 	"context"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"io"
 	"sync"
@@ -131,7 +132,7 @@ func (r *Replica) tend(ctx context.Context, p *peer) {
 		conn, cut := p.take()
 		switch {
 		case conn != nil: // even if switched off, so that the session can say so
-			r.hold(ctx, p, conn)
+			_ = r.hold(ctx, p, conn) // It has noted the error.
 		case !cut && p.place() != "" && r.wait(p) <= 0:
 			r.call(ctx, p)
 		default:
@@ -196,8 +197,9 @@ func (r *Replica) call(ctx context.Context, p *peer) {
 	conn, err := r.cfg.Carrier.Dial(dialing, p.place(), p.PeerKey)
 	if err == nil {
 		cancel(nil)
-		if silent := r.hold(ctx, p, conn); silent { // A call over UDP fails only now.
-			r.unanswered(p, began, errSilent)
+		// A call over UDP fails only now.
+		if err := r.hold(ctx, p, conn); errors.Is(err, errSilent) || errors.Is(err, ErrNoAnswer) {
+			r.unanswered(p, began, err)
 		}
 		return
 	}

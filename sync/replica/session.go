@@ -86,9 +86,9 @@ const (
 	viewEvery     = time.Second
 )
 
-// hold runs a sync session with a peer over conn, and then records why it ended and when to dial again. It reports
-// whether the peer never said hello.
-func (r *Replica) hold(ctx context.Context, p *peer, conn Conn) (silent bool) {
+// hold runs a sync session with a peer over conn, and then records why it ended and when to dial again. It returns
+// why it ended.
+func (r *Replica) hold(ctx context.Context, p *peer, conn Conn) error {
 	ctx, cancel := p.begin(ctx)
 	defer cancel(nil)
 	begun := r.cfg.Now()
@@ -98,6 +98,9 @@ func (r *Replica) hold(ctx context.Context, p *peer, conn Conn) (silent bool) {
 	switch stuck := p.noteStuck(err); {
 	case ctx.Err() != nil:
 		r.note(p, false, whyLost, fmt.Sprint(context.Cause(ctx)))
+	case errors.Is(err, ErrOtherWay):
+	case errors.Is(err, ErrNoAnswer):
+		r.failed(p, whyMissed, err)
 	case stuck:
 		r.failed(p, whyStuck, err)
 	case errors.As(err, &refusal) && refusal.Code == reconcile.Budget:
@@ -113,7 +116,7 @@ func (r *Replica) hold(ctx context.Context, p *peer, conn Conn) (silent bool) {
 	default:
 		r.failed(p, whyLost, err)
 	}
-	return errors.Is(err, errSilent)
+	return err
 }
 
 func newDrive(r *Replica, p *peer, conn Conn, cancel context.CancelCauseFunc) *drive {

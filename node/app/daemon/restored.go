@@ -44,7 +44,7 @@ func (d *Daemon) askPeersAboutSelf(ctx context.Context) (accepted bool, err erro
 		return false, err
 	}
 	d.onClose(d.host.Close)
-	dialer := d.carrier(peers) // It tries each way to a server, and asks for the notice when it is refused.
+	dialer := d.router.Fast(d.fastCarrier()) // Not the thin link, whose calls succeed before anybody has answered.
 	for _, peer := range peers {
 		if peer.Address == "" || accepted || d.revocation.Err() != nil {
 			continue

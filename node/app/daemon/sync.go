@@ -3,6 +3,7 @@ package daemon
 import (
 	"context"
 	"crypto/ecdh"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"net"
@@ -81,7 +82,7 @@ func (d *Daemon) openReplica() error {
 	if err != nil {
 		return err
 	}
-	config := d.replicaConfig(peers, d.cluster.WrapCarrier(d.carrier(peers)))
+	config := d.replicaConfig(peers, d.cluster.WrapCarrier(d.carrier()))
 	config.Check, config.Unanswered = d.host.Check, d.routing.pacer.Unanswered
 	d.replica, err = replica.New(config)
 	return err
@@ -192,44 +193,41 @@ func (d *Daemon) newThinHost() (*thin.Host, error) {
 	})
 }
 
-// thinCarrier returns the thin link, or nil. A PC opens it when it has to call in its main machine's place.
-func (d *Daemon) thinCarrier() replica.Carrier {
+// thinCarrier returns the thin link and a function that aborts its calls to a peer, or nil. If node.json doesn't name
+// the thin link, it is opened at the first call.
+func (d *Daemon) thinCarrier() (replica.Carrier, func(ed25519.PublicKey)) {
 	if d.thin != nil {
-		return replica.Over(d.thin)
+		return replica.Over(d.thin), d.thin.Disconnect
 	}
-	if d.routing.caller == nil || d.self.Keys.Noise == nil {
-		return nil
+	if d.self.Claims.Role == identity.RoleHub || d.self.Keys.Noise == nil {
+		return nil, nil
 	}
-	later := &transport.OnDemand{Open: func() (replica.Carrier, func() error, error) {
-		host, err := d.newThinHost()
+	var host *thin.Host // set before the first call, and so before any is aborted
+	later := &transport.OnDemand{Open: func() (_ replica.Carrier, _ func() error, err error) {
+		host, err = d.newThinHost()
 		return replica.Over(host), host.Close, err
 	}}
 	d.onClose(later.Close)
-	return later
+	return later, func(peer ed25519.PublicKey) { host.Disconnect(peer) }
 }
 
-// carrier returns libp2p, with the thin link as a fallback where there is one.
-func (d *Daemon) carrier(peers []replica.Peer) replica.Carrier {
+// fastCarrier returns libp2p, which asks for the reason when it is refused.
+func (d *Daemon) fastCarrier() replica.Carrier {
 	d.refusals = transport.CountRefusals(replica.Over(d.host))
 	d.refusals.AskWhy = d.askWhyRefused
-	fast := d.router.Fast(d.refusals)
-	slow := d.thinCarrier()
+	return d.refusals
+}
+
+// carrier returns libp2p together with the thin link, where there is one.
+func (d *Daemon) carrier() replica.Carrier {
+	slow, abort := d.thinCarrier()
 	if slow == nil {
-		return fast
+		return d.router.Fast(d.fastCarrier())
 	}
-	thinAddresses := map[string]string{}
-	for i, p := range d.self.Config.Peers {
-		if p.Thin != "" {
-			thinAddresses[string(peers[i].PeerKey)] = p.Thin
-		}
-	}
-	thinLink := d.revocation.OverThinLink(slow, d.opts.Now)
-	both := transport.NewFallback(fast, d.router.Thin(thinLink), thinAddresses, d.opts.clock.Steady, d.opts.Log)
-	both.Ways = d.router.Count
-	if d.routing.caller != nil {
-		both.ThinAddress = d.routing.caller.ThinAddress
-	}
-	return both
+	return d.router.Carrier(transport.Config{
+		Fast: d.fastCarrier(), Thin: d.revocation.OverThinLink(slow, d.opts.Now), AbortThin: abort,
+		Now: d.opts.clock.Steady,
+	})
 }
 
 // contactRecorder notes each contact with a peer, for the engine and for the province's list of machines.

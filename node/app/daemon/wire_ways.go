@@ -50,8 +50,9 @@ func (d *Daemon) makeRouter() {
 			peers, err := d.configuredPeers()
 			return append(peers, d.routing.caller.Calling()...), err
 		},
-		Announced: d.announcedAddresses,
-		Connected: d.routing.connected.Notify, Log: d.opts.Log,
+		Announced:     d.announcedAddresses,
+		AnnouncedThin: func(server crdt.Device) ([]string, error) { return addresses.AnnouncedThin(d.engine, server) },
+		Connected:     d.routing.connected.Notify, Log: d.opts.Log,
 	})
 }
 

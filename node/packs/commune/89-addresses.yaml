@@ -16,6 +16,7 @@ collections:
       - {id: 3, name: DiaChi, label: {vi: Địa chỉ, en: Addresses}, type: text, max: 1200, policy: lww}
       - {id: 4, name: DaNhan, label: {vi: Xã đã nhận, en: Learned}, type: bool, from: office, policy: lww}
       - {id: 5, name: DaNoi, label: {vi: Xã đã kết nối được, en: Reached}, type: bool, from: office, policy: lww}
+      - {id: 6, name: DiaChiUDP, label: {vi: Địa chỉ UDP, en: UDP addresses}, type: text, max: 1200, policy: lww}
     sections:
       - label: {vi: Địa chỉ, en: Addresses}
-        fields: [MayChu, Luc, DiaChi, DaNhan, DaNoi]
+        fields: [MayChu, Luc, DiaChi, DiaChiUDP, DaNhan, DaNoi]

@@ -35,6 +35,7 @@ var announcements = fields.Declare[struct {
 	Addresses fields.Text   `field:"DiaChi"` // separated by spaces
 	Learned   fields.Flag   `field:"DaNhan"`
 	Reached   fields.Flag   `field:"DaNoi"`
+	Thin      fields.Text   `field:"DiaChiUDP"` // apart from Addresses, which 1.3.0 would call by TCP
 }](Collection, "addresses")
 
 // kept is how many of a server's announcements an office still tries. Each dead address delays a call.
@@ -63,6 +64,15 @@ func Announced(records fields.Records, server crdt.Device) (all [][]string, err 
 		all = append(all, addressesIn(record))
 	}
 	return all, err
+}
+
+// AnnouncedThin returns the thin link's addresses in a server's newest announcement to this office.
+func AnnouncedThin(records fields.Records, server crdt.Device) ([]string, error) {
+	copies, err := copiesOf(records, server.String())
+	if len(copies) == 0 {
+		return nil, err
+	}
+	return strings.Fields(announcements.Thin.Get(copies[0].Values)), err
 }
 
 // Office confirms announcements to the province.

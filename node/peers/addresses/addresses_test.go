@@ -3,6 +3,8 @@ package addresses
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 	"testing"
 	"time"
 
@@ -189,4 +191,33 @@ func TestMalformedAddressesChangeNothing(t *testing.T) {
 		testkit.Refused(t, "announcing "+summary(typed), err, node.Invalid)
 	}
 	equal(t, "addresses and audit events", append(testkit.Must(f.List()), f.audited...), "[]")
+}
+
+func TestProvinceBehindAReverseProxyAnnouncesItsThinLinkApartFromItsAddresses(t *testing.T) {
+	f := newFixture(t)
+	want := func(when string, port int, thin ...string) {
+		t.Helper()
+		check(t, f.Publish(t.Context()))
+		f.Sync(f.hub, f.box)
+		got, status := testkit.Must(AnnouncedThin(f.box, f.hub.ID)), testkit.Must(f.Status())
+		if !slices.Equal(got, thin) || status.ThinPort != port {
+			t.Errorf("%s: the office knows %v, and the port is %d; want %v and %d", when, got, status.ThinPort, thin, port)
+		}
+		if old := testkit.Must(Announced(f.box, f.hub.ID))[0]; !slices.Equal(old, status.Addresses) {
+			t.Errorf("%s: 1.3.0 would call %v", when, old)
+		}
+		heads := testkit.Must(f.hub.Heads("c/" + baoLam))
+		if check(t, f.Publish(t.Context())); !maps.Equal(heads, testkit.Must(f.hub.Heads("c/"+baoLam))) {
+			t.Errorf("%s: publishing again has written something", when)
+		}
+	}
+	f.announce("https://a.example:8443", "b.example:9000")
+	want("without a thin link, as 1.3.0 announces", 0)
+	f.Self.Config.Thin = "0.0.0.0:8750"
+	want("at an office that has joined earlier", 8750, "a.example:8750", "b.example:9000")
+	f.Self.Config.Thin = ""
+	want("after it is turned off", 0)
+	f.Self.Config.Thin = "0.0.0.0:8740"
+	f.announce("b.example")
+	want("without a reverse proxy", 0)
 }

@@ -2,6 +2,7 @@ package addresses
 
 import (
 	"encoding/json"
+	"net"
 	"slices"
 	"time"
 
@@ -73,6 +74,24 @@ func (o Own) Repeats(record engine.Placed) (bool, error) {
 func (o Own) List() ([]string, error) {
 	a, err := o.newest()
 	return a.Addresses, err
+}
+
+// thinAt returns where offices find the thin link of a server that has a reverse proxy among its addresses, which
+// passes no UDP. It is empty for any other server, whose offices know the thin link from joining.
+func (o Own) thinAt(addresses []string) (thin []string) {
+	_, port, err := net.SplitHostPort(o.Self.Config.Thin)
+	if err != nil || !slices.ContainsFunc(addresses, ports.IsWeb) {
+		return nil
+	}
+	for _, address := range addresses {
+		if ports.IsWeb(address) {
+			address = net.JoinHostPort(ports.HostOf(address), port)
+		}
+		if !slices.Contains(thin, address) {
+			thin = append(thin, address)
+		}
+	}
+	return thin
 }
 
 // Parse returns the distinct addresses that a person has typed. A bare host gets the port that the server listens on.

@@ -47,6 +47,7 @@ type ServerAddresses struct {
 	Addresses   []string         `json:"addresses" nullable:"false" doc:"The first is printed on invitations."`
 	AnnouncedMS int64            `json:"announced_ms" doc:"0 if nobody has set them, so they are only a default."`
 	Named       bool             `json:"named" doc:"One of them is a DNS name, which is recommended."`
+	ThinPort    int              `json:"thin_port,omitempty" doc:"The UDP port that is announced beside an https:// address."`
 	Communes    []AddressLearner `json:"communes" nullable:"false"`
 }
 
@@ -117,7 +118,8 @@ func (s *Server) Announce(ctx context.Context, by string, typed []string) (Serve
 // summary fits addresses, which are ASCII, into an audit event.
 func summary(addresses []string) string { return fmt.Sprintf("%.200s", strings.Join(addresses, ", ")) }
 
-// Publish writes the newest announcement for each commune that has no copy of it.
+// Publish writes the newest announcement for each commune that has no copy of it. It corrects the thin link in the
+// other copies, which 1.3.0 has left out, and which follows node.json.
 func (s *Server) Publish(ctx context.Context) error {
 	newest, err := s.newest()
 	if err != nil || newest.AtMS == 0 {
@@ -130,11 +132,14 @@ func (s *Server) Publish(ctx context.Context) error {
 	server := s.Self.Claims.Device.String()
 	out := downlink.NewOutbox(announcements, "")
 	out.Class = crdt.ClassUrgent
+	thin := strings.Join(s.thinAt(newest.Addresses), " ")
 	for _, commune := range communes {
-		if _, sent := copies[commune.Code]; !sent {
+		if record, sent := copies[commune.Code]; !sent {
 			out.Add(downlink.ScopeOf(commune.Code), announcements.Put(fmt.Sprint(server, "/", newest.AtMS),
 				announcements.Server.Set(server), announcements.AtMS.Set(newest.AtMS),
-				announcements.Addresses.Set(strings.Join(newest.Addresses, " "))))
+				announcements.Addresses.Set(strings.Join(newest.Addresses, " ")), announcements.Thin.Set(thin)))
+		} else if announcements.Thin.Get(record.Values) != thin {
+			out.Add(record.Scope, announcements.Update(record.ID, announcements.Thin.Set(thin)))
 		}
 	}
 	if out.Empty() {
@@ -171,6 +176,9 @@ func (s *Server) Status() (ServerAddresses, error) {
 	status := ServerAddresses{Addresses: newest.Addresses, AnnouncedMS: newest.AtMS, Communes: []AddressLearner{}}
 	if newest.AtMS == 0 {
 		status.Addresses = []string{s.Default()}
+	}
+	if len(s.thinAt(newest.Addresses)) > 0 {
+		status.ThinPort = ports.Number(s.Self.Config.Thin)
 	}
 	status.Named = slices.ContainsFunc(status.Addresses, func(address string) bool {
 		return net.ParseIP(ports.HostOf(address)) == nil

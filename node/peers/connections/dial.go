@@ -1,6 +1,7 @@
 package connections
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"errors"
@@ -13,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/peers/connections/redial"
 	"github.com/vungxa/vungxa/node/peers/connections/transport"
 	"github.com/vungxa/vungxa/node/peers/connections/wstransport"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/replica"
 )
@@ -144,20 +146,57 @@ func (f fast) dialWay(ctx context.Context, way Way, peer ed25519.PublicKey, pati
 
 func (r *Router) remember(server crdt.Device, configured string, way Way) {
 	r.mu.Lock()
-	r.inUse[way.Server] = way.Address
+	r.inUse[way.Server], r.onThin[way.Server] = way.Address, false
 	delete(r.failedRounds, server)
 	r.mu.Unlock()
 	last := lastWay{Way: way.dialAddress(), Among: fingerprint(r.unsortedFastWays(server, configured))}
-	if err := r.cfg.Settings.setLastWay(server, last); err != nil {
+	if err := r.cfg.Settings.setJSON(itemLastWay+server.String(), last); err != nil {
 		r.cfg.Log.Debug("the way that worked can't be stored", "error", err)
 	}
 	r.cfg.Connected()
 }
 
-// Thin returns a carrier that moves on to a server's next address whenever the thin link stays silent at one. Dialling
-// over UDP always succeeds, so it can't try them all in one call.
-func (r *Router) Thin(inner replica.Carrier) replica.Carrier { return thin{inner, r} }
+// Carrier returns the carrier that chooses between a peer's fast ways and its thin link, and keeps its judgement in the
+// Settings. cfg needs only Fast, Thin, AbortThin and Now.
+func (r *Router) Carrier(cfg transport.Config) replica.Carrier {
+	cfg.Fast, cfg.Thin, cfg.Log = r.Fast(cfg.Fast), thin{cfg.Thin, r}, r.cfg.Log
+	cfg.Ways, cfg.ThinAddress = r.Count, r.thinAddress
+	cfg.Recall = func(peer ed25519.PublicKey) transport.Memory { return r.cfg.Settings.linkMemory(r.deviceOf(peer)) }
+	cfg.Remember = func(peer ed25519.PublicKey, m transport.Memory) {
+		if err := r.cfg.Settings.setJSON(itemLink+r.deviceOf(peer).String(), m); err != nil {
+			r.cfg.Log.Debug("the judgement of a link can't be stored", "error", err)
+		}
+	}
+	return transport.NewChooser(cfg)
+}
 
+func (r *Router) deviceOf(peer ed25519.PublicKey) crdt.Device {
+	device, _ := r.serverOf(peer)
+	return device
+}
+
+// thinAddress returns where a peer is called next on the thin link, or "". For a server, that is the next of its ways
+// whenever one has stayed silent. Dialling over UDP always succeeds, so one call can't try them all.
+func (r *Router) thinAddress(peer ed25519.PublicKey) string {
+	device, isServer := r.serverOf(peer)
+	peers, _ := r.cfg.Peers() // While node.json can't be read, the address that the replica has will do.
+	i := slices.IndexFunc(peers, func(p datadir.Peer) bool { return p.Device == device.String() })
+	if i < 0 {
+		return ""
+	}
+	if !isServer {
+		return peers[i].Thin
+	}
+	ways := r.thinWays(device, peers[i])
+	if len(ways) == 0 {
+		return ""
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return ways[r.thinFailures[device]%len(ways)].Address
+}
+
+// thin is a carrier that notes which of a server's thin ways answers.
 type thin struct {
 	replica.Carrier
 	router *Router
@@ -169,19 +208,20 @@ func (t thin) Dial(ctx context.Context, address string, peer ed25519.PublicKey) 
 	if !ok {
 		return t.Carrier.Dial(ctx, address, peer)
 	}
-	ways := r.thinWays(server, address)
-	r.mu.Lock()
-	failures := r.thinFailures[server]
-	r.mu.Unlock()
-	failed := func() {
+	address = cmp.Or(r.thinAddress(peer), address)
+	note := func(err error) error {
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		r.thinFailures[server] = failures + 1
+		if r.onThin[server.String()] = err == nil; err != nil {
+			r.thinFailures[server]++
+		} else {
+			r.inUse[server.String()] = address
+		}
+		return err
 	}
-	conn, err := t.Carrier.Dial(ctx, ways[failures%len(ways)].Address, peer)
+	conn, err := t.Carrier.Dial(ctx, address, peer)
 	if err != nil {
-		failed()
-		return nil, err
+		return nil, note(err)
 	}
-	return transport.IfSilent(conn, failed), nil
+	return transport.OnFirstRead(conn, note), nil
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/system/ports"
+	"github.com/vungxa/vungxa/node/peers/connections/transport"
 )
 
 // The local items of this package. They are in the encrypted store and not in node.json, because one has a password.
@@ -19,6 +20,7 @@ const (
 	itemProxy   = "proxy"   // a URL, with the user and password if there are any
 	itemAddress = "address" // a public address
 	itemLastWay = "last/"   // followed by a server's device: a lastWay
+	itemLink    = "link/"   // followed by a peer's device: a transport.Memory
 )
 
 // Items keeps a node's local items. The engine implements it.
@@ -154,10 +156,15 @@ func (s Settings) lastWay(server crdt.Device) (last lastWay) {
 	return last
 }
 
-func (s Settings) setLastWay(server crdt.Device, last lastWay) error {
-	encoded, err := json.Marshal(last)
+func (s Settings) linkMemory(peer crdt.Device) (m transport.Memory) {
+	_ = json.Unmarshal([]byte(s.get(itemLink+peer.String())), &m) // Without one, TCP goes first.
+	return m
+}
+
+func (s Settings) setJSON(name string, value any) error {
+	encoded, err := json.Marshal(value)
 	if err != nil {
 		return err
 	}
-	return s.set(itemLastWay+server.String(), string(encoded))
+	return s.set(name, string(encoded))
 }

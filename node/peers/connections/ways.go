@@ -60,6 +60,8 @@ type Config struct {
 	Peers func() ([]datadir.Peer, error)
 	// Announced returns the addresses of a server's announcements, the newest announcement first.
 	Announced func(server crdt.Device) ([][]string, error)
+	// AnnouncedThin returns where a server behind a reverse proxy offers the thin link. It may be nil.
+	AnnouncedThin func(server crdt.Device) ([]string, error)
 	// Connected is called when a server has been reached.
 	Connected func()
 	Log       *slog.Logger
@@ -71,6 +73,7 @@ type Router struct {
 
 	mu           sync.Mutex        // guards the maps
 	inUse        map[string]string // the address of the latest connection, by server
+	onThin       map[string]bool   // that connection took the thin link
 	thinFailures map[crdt.Device]int
 	failedRounds map[crdt.Device]failedRounds
 }
@@ -78,7 +81,7 @@ type Router struct {
 // New returns a Router.
 func New(cfg Config) *Router {
 	return &Router{
-		cfg: cfg, inUse: map[string]string{}, thinFailures: map[crdt.Device]int{},
+		cfg: cfg, inUse: map[string]string{}, onThin: map[string]bool{}, thinFailures: map[crdt.Device]int{},
 		failedRounds: map[crdt.Device]failedRounds{},
 	}
 }
@@ -99,28 +102,32 @@ func (r *Router) List() ([]Way, error) {
 		if claims, ok := r.cfg.Self.Directory.ByDevice(device); !ok || !r.routes(claims) {
 			continue
 		}
-		if p.Address != "" {
-			all = append(all, r.listedFastWays(device, p.Address)...)
-		}
-		if p.Thin != "" {
-			all = append(all, r.thinWays(device, p.Thin)...)
-		}
+		all = append(all, r.listedWays(device, p)...)
 	}
 	return all, nil
 }
 
-// listedFastWays marks no way as having worked while none of the server's fast ways answers. The server may be gone,
-// and the office may be syncing with another member or over the thin link.
-func (r *Router) listedFastWays(server crdt.Device, configured string) []Way {
-	ways := r.fastWays(server, configured)
+// listedWays marks no fast way as having worked while none of them answers. The server may be gone, and the office may
+// be syncing with another member or over the thin link.
+func (r *Router) listedWays(server crdt.Device, p datadir.Peer) []Way {
+	var fast []Way
+	if p.Address != "" {
+		fast = r.fastWays(server, p.Address)
+	}
+	thin, thinFirst := r.thinWays(server, p), r.cfg.Settings.linkMemory(server).ThinFirst()
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.failedRounds[server].count > 0 {
-		for i := range ways {
-			ways[i].Worked = false
-		}
+	onThin := r.onThin[server.String()]
+	for i := range fast {
+		fast[i].Worked = fast[i].Worked && !onThin && r.failedRounds[server].count == 0
 	}
-	return ways
+	for i := range thin {
+		thin[i].Worked = onThin && thin[i].Address == r.inUse[server.String()]
+	}
+	if thinFirst {
+		return append(thin, fast...)
+	}
+	return append(fast, thin...)
 }
 
 // InUse returns the servers that this machine calls, each with the address at which it was last reached since the
@@ -220,10 +227,27 @@ func (r *Router) unsortedFastWays(server crdt.Device, configured string) (ways [
 	return ways
 }
 
-// thinWays returns the ways by the thin link, which a server offers on the number of its TCP port.
-func (r *Router) thinWays(server crdt.Device, configured string) (ways []Way) {
-	for _, way := range r.addresses(server, configured) {
-		if !ports.IsWeb(way.Address) {
+// thinWays returns the ways by the thin link. A server announces them if it has a reverse proxy, and otherwise offers
+// the thin link on the number of its TCP port. An office behind a proxy has none, unless it has no other way.
+func (r *Router) thinWays(server crdt.Device, p datadir.Peer) (ways []Way) {
+	var addresses []Way
+	if p.Address != "" {
+		isProxied := func(w Way) bool { return w.Proxy != "" }
+		if r.cfg.Settings.Proxy() != nil || slices.ContainsFunc(r.unsortedFastWays(server, p.Address), isProxied) {
+			return nil
+		}
+	}
+	if r.cfg.AnnouncedThin != nil {
+		announced, _ := r.cfg.AnnouncedThin(server) // Router.addresses logs what can't be read.
+		for _, address := range announced {
+			addresses = append(addresses, Way{Server: server.String(), Address: address, Source: Announced})
+		}
+	}
+	if p.Thin != "" {
+		addresses = append(addresses, r.addresses(server, p.Thin)...)
+	}
+	for _, way := range addresses {
+		if !ports.IsWeb(way.Address) && !slices.ContainsFunc(ways, func(w Way) bool { return w.Address == way.Address }) {
 			way.Kind = Thin
 			ways = append(ways, way)
 		}

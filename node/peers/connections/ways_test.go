@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -39,10 +40,12 @@ func (m memoryItems) StoreLocal(kind, name string, value []byte) error {
 // office is a box whose node.json has the server at old:8740.
 type office struct {
 	*Service
-	router       *Router
-	server, self *datadir.Self
-	announced    [][]string
-	audited      []string
+	router         *Router
+	server, self   *datadir.Self
+	announced      [][]string
+	announcedThin  []string
+	configuredThin string
+	audited        []string
 }
 
 func newOffice(t *testing.T) *office {
@@ -61,12 +64,17 @@ func newOffice(t *testing.T) *office {
 }
 
 func (o *office) restart() {
-	peers := []datadir.Peer{{Device: o.server.Claims.Device.String(), Address: "old:8740"}}
+	peers := []datadir.Peer{{Device: o.server.Claims.Device.String(), Address: "old:8740", Thin: o.configuredThin}}
 	o.router = New(Config{
 		Self: o.self, Settings: o.Settings, Connected: func() {}, Log: testkit.Log,
-		Peers:     func() ([]datadir.Peer, error) { return peers, nil },
-		Announced: func(crdt.Device) ([][]string, error) { return o.announced, nil },
+		Peers:         func() ([]datadir.Peer, error) { return peers, nil },
+		Announced:     func(crdt.Device) ([][]string, error) { return o.announced, nil },
+		AnnouncedThin: func(crdt.Device) ([]string, error) { return o.announcedThin, nil },
 	})
+}
+
+func (o *office) carrier(tcp, udp *network) replica.Carrier {
+	return o.router.Carrier(transport.Config{Fast: tcp, Thin: udp, AbortThin: func(ed25519.PublicKey) {}, Now: time.Now})
 }
 
 // network answers at some addresses, and lets calls to any other hang, as a firewall does.
@@ -95,6 +103,7 @@ func (n *network) Dial(ctx context.Context, address string, _ ed25519.PublicKey)
 type silentConn struct{ replica.Conn }
 
 func (silentConn) ReadFrame() ([]byte, error) { return nil, io.EOF }
+func (silentConn) Close() error               { return nil }
 
 // call returns the addresses that one call tries.
 func (o *office) call(t *testing.T, answers map[string]error) []string {
@@ -153,18 +162,15 @@ func TestSlowConnectionStillGetsThroughWhenThereAreSeveralWays(t *testing.T) {
 
 func TestOfficeOnTheThinLinkWaitsForAllFastWaysOnlyOnce(t *testing.T) {
 	o := newOffice(t)
-	o.announced = [][]string{{"https://new", "new:8740"}}
+	o.announced, o.announcedThin = [][]string{{"https://new", "new:8740"}}, []string{"old:8740"}
 	key := o.server.Claims.PeerKey
 	synctest.Test(t, func(t *testing.T) {
 		tcp, udp := &network{}, &network{answers: map[string]error{"old:8740": nil}}
-		thinAddresses := map[string]string{string(key): "old:8740"}
-		both := transport.NewFallback(o.router.Fast(tcp), udp, thinAddresses, time.Now, testkit.Log)
-		both.Ways = o.router.Count
 		call := func() string {
-			<-time.After(time.Hour) // The fast ways go first again.
 			tcp.dialled = nil
 			began := time.Now()
-			testkit.Must(both.Dial(t.Context(), "old:8740", key))
+			conn := testkit.Must(o.carrier(tcp, udp).Dial(t.Context(), "old:8740", key)) // A new one is in a hurry.
+			check(t, conn.Close())
 			return fmt.Sprint(time.Since(began), tcp.dialled)
 		}
 		equal(t, "the first call", call(), "1m0s [https://new new:8740 old:8740]")
@@ -188,11 +194,40 @@ func TestRefusalEndsTheRound(t *testing.T) {
 func TestThinLinkMovesOnAfterSilence(t *testing.T) {
 	o := newOffice(t)
 	o.announced = [][]string{{"https://new", "new:8740"}}
+	o.configuredThin = "old:8740"
+	o.restart()
 	n := &network{answers: map[string]error{"new:8740": nil, "old:8740": nil}}
 	for range 3 {
-		_, _ = testkit.Must(o.router.Thin(n).Dial(t.Context(), "old:8740", o.server.Claims.PeerKey)).ReadFrame()
+		_, _ = testkit.Must(thin{n, o.router}.Dial(t.Context(), "old:8740", o.server.Claims.PeerKey)).ReadFrame()
 	}
 	equal(t, "dialled", n.dialled, "[new:8740 old:8740 new:8740]")
+}
+
+func TestSlowOfficeCallsTheAnnouncedThinLinkAfterARestartUnlessItHasAProxy(t *testing.T) {
+	proxy := &url.URL{Scheme: "http", Host: "proxy:3128"}
+	for name, c := range map[string]struct {
+		entered, environment *url.URL
+		want                 []string
+	}{
+		"no proxy": {want: []string{"new:8740"}}, "an entered proxy": {entered: proxy}, "HTTPS_PROXY": {environment: proxy},
+	} {
+		o := newOffice(t)
+		o.announced, o.announcedThin = [][]string{{"https://new"}}, []string{"new:8740"}
+		o.Settings.Environment = http.ProxyURL(c.environment)
+		check(t, o.Settings.SetProxy(c.entered))
+		tcp := &network{answers: map[string]error{"https://new": nil, "proxy+https://new": nil}, delay: 9 * time.Second}
+		udp := &network{answers: map[string]error{"new:8740": nil}}
+		synctest.Test(t, func(t *testing.T) {
+			for range 2 {
+				o.restart()
+				check(t, testkit.Must(o.carrier(tcp, udp).Dial(t.Context(), "old:8740", o.server.Claims.PeerKey)).Close())
+			}
+		})
+		first := testkit.Must(o.router.List())[0]
+		if !slices.Equal(udp.dialled, c.want) || (first.Kind == Thin) != (c.want != nil) {
+			t.Errorf("%s: the thin link was called at %v, and %+v is listed first", name, udp.dialled, first)
+		}
+	}
 }
 
 func TestEnteredProxyGoesBeforeTheEnvironment(t *testing.T) {

@@ -260,17 +260,6 @@ func (c *Caller) Calling() []datadir.Peer {
 	return c.calling
 }
 
-// ThinAddress returns where the main machine calls a server on the thin link, or "".
-func (c *Caller) ThinAddress(key ed25519.PublicKey) string {
-	claims, _ := c.cfg.Self.Directory.ByPeerKey(key)
-	for _, server := range c.Calling() {
-		if server.Device == claims.Device.String() {
-			return server.Thin
-		}
-	}
-	return ""
-}
-
 // Inherited returns the main machine's settings while this PC calls in its place, and otherwise nil.
 func (c *Caller) Inherited() *connections.Inherited {
 	if len(c.Calling()) == 0 {

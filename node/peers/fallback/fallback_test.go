@@ -251,7 +251,7 @@ func TestAPCKeepsToTheMainMachinesWaysAndTerms(t *testing.T) {
 		Hours:  []replica.Hours{{From: 22 * time.Hour, To: 330 * time.Minute}},
 		Budget: reconcile.Allowance{Bytes: 64 << 10, Hard: 128 << 10}, Rest: 30 * time.Minute, RecordsOnly: true,
 	})
-	equal(t, "the thin link", o.caller.ThinAddress(o.server.Claims.PeerKey), "province:8750")
+	equal(t, "the thin link", o.caller.Calling()[0].Thin, "province:8750")
 	o.now = o.now.Add(11 * time.Hour)
 	o.pass(0)
 	equal(t, "the page", *o.caller.Status(),

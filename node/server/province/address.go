@@ -112,7 +112,7 @@ func (d *Desk) SyncAddress() string {
 func (d *Desk) peers() []invitations.Peer {
 	self := d.cfg.Self
 	peer := invitations.Peer{Device: self.Claims.Device.String(), Address: d.SyncAddress()}
-	if d.isWebOnly() { // Its UDP port is probably closed, and an office would spend minutes on it after each outage.
+	if d.isWebOnly() { // Its announcement names the thin link. 1.3.0 would spend minutes on a closed UDP port.
 		return []invitations.Peer{peer}
 	}
 	peer.Thin = withPortOf(ports.HostOf(peer.Address), self.Config.Thin)

@@ -46,7 +46,7 @@ func TestOneCarrierFails(t *testing.T) {
 		broken := errors.New("the network is down")
 		fast, slow := &caller{script: []error{broken, broken, broken, nil, broken, nil}}, &caller{script: []error{nil, nil}}
 		var log bytes.Buffer
-		c := NewFallback(fast, slow, nil, time.Now, slog.New(slog.NewTextHandler(&log, nil)))
+		c := NewChooser(Config{Fast: fast, Thin: slow, Log: slog.New(slog.NewTextHandler(&log, nil))})
 		ctx, cancel := context.WithCancel(t.Context())
 		began := time.Now()
 		for range 2 {

@@ -9,8 +9,8 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// OnDemand is a [replica.Carrier] that only dials, and is opened at its first call. With it, a PC has no socket for
-// the thin link until it needs one.
+// OnDemand is a [replica.Carrier] that only dials, and is opened at its first call. With it, an office has no socket
+// for the thin link until it needs one.
 type OnDemand struct {
 	// Open returns the carrier, and a function that closes it. After an error it is tried again at the next call.
 	Open func() (replica.Carrier, func() error, error)

@@ -1,0 +1,376 @@
+package transport
+
+import (
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"log/slog"
+	"net"
+	"slices"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/vungxa/vungxa/sync/replica"
+)
+
+const (
+	tcp, udp = "tcp", "udp"
+
+	fibre, satellite = 20 * time.Millisecond, 1500 * time.Millisecond
+)
+
+// conditions are those of an office's link.
+type conditions struct {
+	roundTrip    time.Duration
+	noTCP, noUDP bool
+	downUntil    time.Time // both carriers keep trying, and get through after it
+	lateTCP      time.Duration
+}
+
+// office calls its province through a Chooser, as a replica does.
+type office struct {
+	t       *testing.T
+	chooser *Chooser
+	now     func() time.Time
+	conn    replica.Conn // the present one
+
+	mu sync.Mutex // guards what follows
+	conditions
+	stored  Memory
+	dialled []string
+	aborted int
+	last    *modelConn // the latest that the province has accepted
+}
+
+func inOffice(t *testing.T, link conditions, test func(o *office)) {
+	synctest.Test(t, func(t *testing.T) {
+		o := &office{t: t, conditions: link, now: time.Now}
+		o.restart()
+		test(o)
+		o.hangUp()
+		time.Sleep(time.Hour) // Moves end.
+	})
+}
+
+func (o *office) locked(do func()) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	do()
+}
+
+func (o *office) restart() {
+	o.hangUp()
+	o.chooser = NewChooser(Config{
+		Fast: modelCarrier{o: o, kind: tcp}, Thin: modelCarrier{o: o, kind: udp},
+		ThinAddress: func(ed25519.PublicKey) string { return udp },
+		AbortThin:   func(ed25519.PublicKey) { o.locked(func() { o.aborted++ }) },
+		Recall:      func(ed25519.PublicKey) (m Memory) { o.locked(func() { m = o.stored }); return m },
+		Remember:    func(_ ed25519.PublicKey, m Memory) { o.locked(func() { o.stored = m }) },
+		Now:         o.now, Log: slog.New(slog.DiscardHandler),
+	})
+}
+
+func (o *office) hangUp() {
+	if o.conn != nil {
+		_ = o.conn.Close()
+	}
+}
+
+// connect calls until the province answers, and returns how long that took.
+func (o *office) connect() time.Duration {
+	o.hangUp()
+	for began := time.Now(); time.Since(began) < 24*time.Hour; {
+		conn, err := o.chooser.Dial(o.t.Context(), tcp, ed25519.PublicKey("province"))
+		if err == nil {
+			if _, err = conn.ReadFrame(); err == nil {
+				o.conn = conn
+				return time.Since(began)
+			}
+			_ = conn.Close()
+		}
+		if !errors.Is(err, replica.ErrOtherWay) {
+			time.Sleep(time.Second)
+		}
+	}
+	o.t.Fatal("the office doesn't connect")
+	return 0
+}
+
+// stay keeps a session for some time, sends at a rate, and calls again when its connection is moved.
+func (o *office) stay(d time.Duration, bitsPerSecond int) {
+	for began := time.Now(); time.Since(began) < d; time.Sleep(100 * time.Millisecond) {
+		if o.conn.WriteFrames([][]byte{make([]byte, bitsPerSecond/80)}) != nil {
+			o.connect()
+		}
+	}
+}
+
+// want checks the calls since the last check, and which carrier the province has last answered on.
+func (o *office) want(what, on string, dialled ...string) {
+	o.t.Helper()
+	o.locked(func() {
+		o.t.Helper()
+		if o.last.kind != on || !slices.Equal(o.dialled, dialled) {
+			o.t.Errorf("%s: on %s after %v; want %s after %v", what, o.last.kind, o.dialled, on, dialled)
+		}
+		o.dialled = nil
+	})
+}
+
+// endsOn is like want, and accepts any calls.
+func (o *office) endsOn(what, on string) {
+	o.t.Helper()
+	o.want(what, on, o.dialled...)
+}
+
+type modelCarrier struct {
+	replica.Carrier
+	o    *office
+	kind string
+}
+
+func (m modelCarrier) Dial(ctx context.Context, _ string, _ ed25519.PublicKey) (replica.Conn, error) {
+	var link conditions
+	m.o.locked(func() { link, m.o.dialled = m.o.conditions, append(m.o.dialled, m.kind) })
+	conn := &modelConn{o: m.o, kind: m.kind, closed: make(chan struct{})}
+	outage := max(time.Until(link.downUntil), 0)
+	if m.kind == udp {
+		if !link.noUDP {
+			conn.hello = time.After(outage + link.roundTrip)
+		}
+		return conn, nil
+	}
+	if link.noTCP || outage > 30*time.Second {
+		limited, cancel := context.WithTimeout(ctx, 30*time.Second)
+		defer cancel()
+		<-limited.Done()
+		return nil, limited.Err()
+	}
+	select {
+	case <-time.After(outage + 4*link.roundTrip + link.lateTCP):
+		conn.hello = time.After(0)
+		return conn, nil
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+type modelConn struct {
+	replica.Conn
+	o      *office
+	kind   string
+	hello  <-chan time.Time
+	once   sync.Once
+	closed chan struct{}
+}
+
+func (c *modelConn) ReadFrame() ([]byte, error) {
+	select {
+	case <-c.hello:
+		c.o.locked(func() { c.o.last = c })
+		return []byte("hello"), nil
+	case <-c.closed:
+		return nil, net.ErrClosed
+	}
+}
+
+func (c *modelConn) WriteFrames([][]byte) error {
+	select {
+	case <-c.closed:
+		return net.ErrClosed
+	default:
+		return nil
+	}
+}
+
+func (c *modelConn) Close() error {
+	c.once.Do(func() { close(c.closed) })
+	return nil
+}
+
+func TestGoodLinkStaysOnTCP(t *testing.T) {
+	inOffice(t, conditions{roundTrip: fibre}, func(o *office) {
+		for range 3 {
+			o.connect()
+			o.stay(time.Minute, 0)
+			o.want("a call", tcp, tcp)
+		}
+	})
+}
+
+func TestSlowLinkCallsOverTheThinLinkFirstAlsoAfterARestart(t *testing.T) {
+	inOffice(t, conditions{roundTrip: satellite}, func(o *office) {
+		o.connect()
+		o.want("the first call", tcp, tcp)
+		for range 3 {
+			o.restart()
+			if took := o.connect(); took != satellite {
+				t.Errorf("reconnecting took %s; want one round trip", took)
+			}
+			o.stay(time.Minute, 64e3)
+			o.want("a later call", udp, udp)
+		}
+	})
+}
+
+func TestLostPacketInAHandshakeMakesTheThinLinkGoFirst(t *testing.T) {
+	inOffice(t, conditions{roundTrip: 100 * time.Millisecond, lateTCP: time.Second}, func(o *office) {
+		o.connect()
+		o.connect()
+		o.want("the second call", udp, tcp, udp)
+	})
+}
+
+func TestLinkThatProvesGoodGoesBackToTCP(t *testing.T) {
+	inOffice(t, conditions{roundTrip: satellite}, func(o *office) {
+		o.connect()
+		o.connect()
+		o.want("while it is slow", udp, tcp, udp)
+		o.roundTrip = fibre
+		for range 3 {
+			o.connect()
+			o.stay(time.Minute, 0)
+		}
+		o.want("after three quick calls", tcp, udp, udp, udp, tcp)
+		o.restart()
+		o.connect()
+		o.want("after a restart", tcp, tcp)
+	})
+}
+
+func TestNetworkThatDropsUDPCostsOneShortWaitWhateverTheClockSays(t *testing.T) {
+	for _, leap := range []time.Duration{0, 10 * 365 * 24 * time.Hour, -10 * 365 * 24 * time.Hour} {
+		inOffice(t, conditions{roundTrip: satellite, noUDP: true}, func(o *office) {
+			byTCP := o.connect()
+			if took := o.connect(); took != byTCP+8*time.Second || o.aborted != 1 {
+				t.Errorf("the second call took %s, and %d were aborted", took, o.aborted)
+			}
+			o.stay(time.Minute, 0)
+			o.want("finding it out", tcp, tcp, udp, tcp, udp)
+			o.now = func() time.Time { return time.Now().Add(leap) }
+			for range 14 {
+				o.restart()
+				if took := o.connect(); took != byTCP {
+					t.Errorf("a later call took %s; want %s", took, byTCP)
+				}
+				o.stay(time.Minute, 0)
+				o.want("a later call", tcp, tcp)
+			}
+			o.noUDP = false
+			o.connect()
+			o.stay(time.Minute, 0)
+			o.want("when UDP is tried again", udp, tcp, udp)
+		})
+	}
+}
+
+func TestShortSessionsAlsoRememberThatUDPIsDropped(t *testing.T) {
+	inOffice(t, conditions{roundTrip: satellite, noUDP: true}, func(o *office) {
+		for range 4 {
+			o.restart()
+			o.connect()
+		}
+		o.want("four calls", tcp, tcp, udp, tcp, tcp, tcp)
+	})
+}
+
+func TestThinLinkIsTriedAgainWhenTCPFails(t *testing.T) {
+	inOffice(t, conditions{roundTrip: satellite, noTCP: true}, func(o *office) {
+		o.stored = Memory{Poor: proved, SkipThin: dropped}
+		o.connect()
+		o.connect()
+		o.want("two calls", udp, tcp, udp, udp)
+	})
+}
+
+func TestOutageChangesNoJudgementWheneverItEnds(t *testing.T) {
+	for roundTrip, on := range map[time.Duration]string{fibre: tcp, satellite: udp} {
+		for outage := time.Second; outage < 2*time.Minute; outage += time.Second {
+			inOffice(t, conditions{roundTrip: roundTrip}, func(o *office) {
+				o.connect()
+				o.connect()
+				o.downUntil = time.Now().Add(outage)
+				o.connect()
+				o.stay(time.Minute, 0)
+				o.endsOn("after an outage of "+outage.String(), on)
+				o.restart()
+				o.connect()
+				o.stay(time.Minute, 0)
+				if o.endsOn("after a restart", on); o.stored.SkipThin != 0 {
+					t.Errorf("an outage of %s is remembered as %+v", outage, o.stored)
+				}
+			})
+		}
+	}
+}
+
+func TestNetworkThatBlocksTCPWaitsForItOnce(t *testing.T) {
+	inOffice(t, conditions{roundTrip: fibre, noTCP: true}, func(o *office) {
+		o.connect()
+		for range 10 {
+			o.stay(time.Minute, 0)
+			o.restart()
+			if took := o.connect(); took != fibre {
+				t.Errorf("a later call took %s", took)
+			}
+		}
+	})
+}
+
+func TestVerySlowTCPStillConnectsWhereUDPIsDropped(t *testing.T) {
+	inOffice(t, conditions{roundTrip: 7 * time.Second, noUDP: true}, func(o *office) {
+		o.connect()
+		o.want("the first connection", tcp, tcp, udp, tcp)
+	})
+}
+
+func TestFastTransferMovesToTCPAndStaysThere(t *testing.T) {
+	inOffice(t, conditions{roundTrip: satellite}, func(o *office) {
+		o.stored = Memory{Poor: proved}
+		o.connect()
+		o.stay(time.Minute, 170e3) // the thin link's window in each round trip
+		o.want("a transfer", tcp, udp, tcp)
+		o.stay(20*time.Minute, 800e3)
+		o.connect()
+		o.stay(20*time.Minute, 0)
+		o.want("a call in the midst of it", tcp, tcp)
+		o.connect()
+		o.want("a call long after it", udp, udp)
+	})
+}
+
+func TestFastTransferStaysOnTheThinLinkWhereTCPIsBlocked(t *testing.T) {
+	inOffice(t, conditions{roundTrip: satellite, noTCP: true}, func(o *office) {
+		o.stored = Memory{Poor: proved}
+		o.connect()
+		o.stay(15*time.Minute, 800e3)
+		o.want("a quarter of an hour", udp, udp, tcp, tcp)
+	})
+}
+
+func TestMovedConnectionIsClosedIfNobodyCallsAgain(t *testing.T) {
+	inOffice(t, conditions{roundTrip: satellite}, func(o *office) {
+		o.stored = Memory{Poor: proved, SkipThin: doubted}
+		o.connect()
+		time.Sleep(time.Minute)
+		if o.want("the move", udp, tcp, udp); o.last.WriteFrames(nil) == nil {
+			t.Error("the new connection is still open")
+		}
+	})
+}
+
+func TestThinOnlyAddressNeverCallsByTCP(t *testing.T) {
+	inOffice(t, conditions{roundTrip: 20 * time.Second}, func(o *office) {
+		conn, err := o.chooser.Dial(t.Context(), ThinOnly+udp, ed25519.PublicKey("province"))
+		if err == nil {
+			_, err = conn.ReadFrame()
+		}
+		if o.conn = conn; err != nil {
+			t.Fatal(err)
+		}
+		o.stay(time.Minute, 800e3)
+		o.want("a fast transfer", udp, udp)
+	})
+}

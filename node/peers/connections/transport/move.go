@@ -1,0 +1,188 @@
+package transport
+
+import (
+	"context"
+	"crypto/ed25519"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/sync/replica"
+)
+
+const (
+	// A connection that carries busyBytes one way within busyTime, which is 130 kbit/s, has much to send and a link
+	// that suits TCP. The thin link's window still reaches that rate with a round trip of 1.5 s.
+	busyBytes = 96 << 10
+	busyTime  = 6 * time.Second
+	fastPause = 10 * time.Minute // TCP goes first for this long after a fast transfer
+
+	// settleTime is how long a connection is left alone before the other carrier may be tried in its place.
+	settleTime = 15 * time.Second
+)
+
+// watchThin moves a connection to TCP when it is busy, or when nothing proves the link poor.
+func (t target) watchThin(conn replica.Conn) replica.Conn {
+	toFast := func(pause time.Duration) {
+		t.move(conn, func() (replica.Conn, error) {
+			// The peer closes the thin connection when it accepts this one, so that must not end the call.
+			fast, err := t.dialFast(context.Background(), true, true)
+			if err != nil {
+				return nil, err
+			}
+			t.preferFast(pause)
+			return t.watchFast(fast, false), nil
+		})
+	}
+	var notBefore time.Time // of the next try for a fast transfer
+	return t.watch(conn, func() {
+		if now := t.cfg.Now(); !now.Before(notBefore) {
+			notBefore = now.Add(fastPause)
+			go toFast(fastPause)
+		}
+	}, func() {
+		if t.update(t.peer, nil).Poor <= suspected {
+			toFast(0)
+		}
+	})
+}
+
+// watchFast tries the thin link again beside a connection on a poor link, if the thin link has just been silent or is
+// due for another try. Only silence beside a working connection shows that the network drops UDP.
+func (t target) watchFast(conn replica.Conn, thinTried bool) replica.Conn {
+	if t.thinAt == "" {
+		return conn
+	}
+	return t.watch(conn, func() { t.preferFast(fastPause) }, func() {
+		s := t.update(t.peer, nil)
+		if s.Poor > 0 && (thinTried || s.SkipThin == doubted) && !t.cfg.Now().Before(s.fastUntil) {
+			t.move(conn, t.proveThin)
+		}
+	})
+}
+
+func (t target) preferFast(pause time.Duration) {
+	t.update(t.peer, func(s *linkState) { s.fastUntil = t.cfg.Now().Add(pause) })
+}
+
+// proveThin returns a thin connection on which the peer has answered. A peer sends its first frame without being asked.
+func (t target) proveThin() (replica.Conn, error) {
+	conn, err := t.dialThin(context.Background(), replica.ErrNoAnswer, func(s *linkState, took time.Duration, ok bool) {
+		if s.SkipThin = dropped; ok {
+			s.thinAnswered(took, true)
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	frame, err := conn.ReadFrame()
+	if err != nil {
+		_ = conn.Close() // It has failed already.
+		return nil, err
+	}
+	return &peekedConn{conn, frame}, nil
+}
+
+// peekedConn is a connection whose first frame has been read ahead.
+type peekedConn struct {
+	replica.Conn
+	frame []byte
+}
+
+// ReadFrame implements replica.Conn.
+func (c *peekedConn) ReadFrame() (frame []byte, err error) {
+	if frame, c.frame = c.frame, nil; frame != nil {
+		return frame, nil
+	}
+	return c.Conn.ReadFrame()
+}
+
+// move closes a connection once dial has made another for the next call. If dial fails, the first goes on undisturbed.
+func (t target) move(from replica.Conn, dial func() (replica.Conn, error)) {
+	moving := make(chan replica.Conn)
+	before := t.update(t.peer, func(s *linkState) {
+		if s.moving == nil {
+			s.moving = moving
+		}
+	})
+	if before.moving != nil {
+		return
+	}
+	defer close(moving)
+	defer t.update(t.peer, func(s *linkState) { s.moving = nil })
+	to, err := dial()
+	if err != nil {
+		t.cfg.Log.Debug("a connection stays on its carrier", "error", err)
+		return
+	}
+	_ = from.Close() // Its session notices, and the replica calls again.
+	select {
+	case moving <- to:
+	case <-time.After(WayTimeout):
+		_ = to.Close() // Nobody has come for it.
+	}
+}
+
+// awaitMove returns the connection that a move brings, or nil. A call beside that move would be displaced by it.
+func (c *Chooser) awaitMove(ctx context.Context, peer ed25519.PublicKey) (replica.Conn, error) {
+	moving := c.update(peer, nil).moving
+	if moving == nil {
+		return nil, nil
+	}
+	select {
+	case conn := <-moving:
+		return conn, nil
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+// watch returns a connection that calls busy, which must not block for long, whenever it has carried a fast transfer,
+// and settled if it is still open after settleTime.
+func (c *Chooser) watch(conn replica.Conn, busy, settled func()) replica.Conn {
+	return &watchedConn{Conn: conn, now: c.cfg.Now, busy: busy, settling: time.AfterFunc(settleTime, settled)}
+}
+
+type watchedConn struct {
+	replica.Conn
+	now      func() time.Time
+	settling *time.Timer
+
+	mu            sync.Mutex // guards what follows, and the calls of busy
+	busy          func()
+	read, written int
+	since         time.Time // when the counts began
+}
+
+// ReadFrame implements replica.Conn.
+func (c *watchedConn) ReadFrame() ([]byte, error) {
+	frame, err := c.Conn.ReadFrame()
+	c.count(&c.read, frame)
+	return frame, err
+}
+
+// WriteFrames implements replica.Conn.
+func (c *watchedConn) WriteFrames(frames [][]byte) error {
+	c.count(&c.written, frames...)
+	return c.Conn.WriteFrames(frames)
+}
+
+// Close implements replica.Conn.
+func (c *watchedConn) Close() error {
+	c.settling.Stop()
+	return c.Conn.Close()
+}
+
+func (c *watchedConn) count(bytes *int, frames ...[]byte) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if now := c.now(); now.Sub(c.since) > busyTime {
+		c.read, c.written, c.since = 0, 0, now
+	}
+	for _, frame := range frames {
+		*bytes += len(frame)
+	}
+	if *bytes >= busyBytes {
+		*bytes = 0
+		c.busy()
+	}
+}
