@@ -163,15 +163,23 @@ func (r *Replica) wait(p *peer) time.Duration {
 // pause waits until it is time to dial the peer, its state changes, or ctx ends. cut means that it is switched off.
 func (r *Replica) pause(ctx context.Context, p *peer, cut bool) {
 	var due <-chan time.Time
+	var until time.Time // by the clock as it reads now
 	if !cut && p.place() != "" {
-		t := time.NewTimer(min(r.wait(p), time.Hour)) // the clock may be set meanwhile
+		wait := min(r.wait(p), time.Hour) // the clock may be set meanwhile
+		until = r.cfg.Now().Add(wait)
+		t := time.NewTimer(wait)
 		defer t.Stop()
 		due = t.C
 	}
 	select {
 	case <-ctx.Done():
 	case <-p.wake:
-	case <-due:
+	case <-due: // The backoff has been served, even if the clock has stood still or was set back.
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		if !p.notBefore.After(until) {
+			p.notBefore = time.Time{}
+		}
 	}
 }
 

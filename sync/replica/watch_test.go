@@ -156,6 +156,60 @@ func TestCallsFollowTheHurryTheNetworkAndTheHours(t *testing.T) {
 	}
 }
 
+// muteCarrier's first call seems to succeed, and its first read fails with err.
+type muteCarrier struct {
+	replica.Carrier
+	replica.Conn
+	err    error
+	called bool
+}
+
+func (m *muteCarrier) Dial(ctx context.Context, address string, key ed25519.PublicKey) (_ replica.Conn, err error) {
+	if m.called {
+		return m.Carrier.Dial(ctx, address, key)
+	}
+	m.called = true
+	m.Conn, err = m.Carrier.Dial(ctx, address, key)
+	return m, err
+}
+
+func (m *muteCarrier) ReadFrame() ([]byte, error) { return nil, m.err }
+
+func TestUnansweredCallIsRepeatedAtOnceOnlyIfAnotherWayIsLeft(t *testing.T) {
+	for err, atOnce := range map[error]bool{replica.ErrOtherWay: true, replica.ErrNoAnswer: false} {
+		synctest.Test(t, func(t *testing.T) {
+			_, laptop, box, _ := office(t)
+			var paced atomic.Bool
+			laptop.configure = func(cfg *replica.Config) {
+				cfg.Carrier = &muteCarrier{Carrier: cfg.Carrier, err: err}
+				cfg.Unanswered = func(ed25519.PublicKey, error) time.Duration { paced.Store(true); return 0 }
+			}
+			start(box, laptop)
+			time.Sleep(400 * time.Millisecond)
+			if state := laptop.state(box); state.Connected != atOnce || paced.Load() == atOnce {
+				t.Errorf("after %q: %+v; counted as unanswered: %v", err, state, paced.Load())
+			}
+			halt(laptop, box)
+		})
+	}
+}
+
+func TestPeerIsCalledAgainWhileTheClockStandsStill(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		_, laptop, box, _ := office(t)
+		stopped := time.Now()
+		laptop.configure = func(cfg *replica.Config) { cfg.Now = func() time.Time { return stopped } }
+		laptop.start()
+		time.Sleep(5 * time.Second)
+		box.start()
+		time.Sleep(time.Minute)
+		if state := laptop.state(box); !state.Connected {
+			t.Errorf("a minute after the box has started: %+v", state)
+		}
+		halt(laptop, box)
+	})
+}
+
 func TestANewNetworkKeepsASessionAndTheRestAfterIt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		net, _, box, hub := office(t)
