@@ -82,6 +82,13 @@ const (
 
 func isItem(kind uint8) bool { return kind >= 16 && kind < 32 || kind >= kindsItems }
 
+// IsGreeting reports whether a frame is one of those that open a session and hold nothing of any record: hello, resume,
+// staged, or an aside about a machine. Only these may travel without forward secrecy.
+func IsGreeting(frame []byte) bool {
+	kind, refusal := kindOf(frame)
+	return refusal == nil && (kind == kindHello || kind == kindResume || kind == kindStaged || kind == kindAside)
+}
+
 // Hash is the first 16 bytes of a SHA-256, such as a chain hash. That is enough to tell two histories of a log apart,
 // even if one device made both.
 type Hash [16]byte

@@ -190,6 +190,7 @@ func (d *Daemon) newThinHost() (*thin.Host, error) {
 	return thin.NewHost(thin.HostConfig{
 		Keys: keys, Directory: d.self.Directory, Listen: d.self.Config.Thin, MaxLines: maxPeers,
 		Now: now, Rand: d.opts.Rand, AcceptRevoked: true, Count: d.trafficCounter(),
+		Frugal: d.routing.meter.IsLow,
 	})
 }
 

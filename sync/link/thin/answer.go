@@ -18,6 +18,7 @@ func (l *Line) receive(now time.Time, from netip.AddrPort, idx uint32, b []byte)
 	}
 	pn := nearest(about, uint16(b[1+cidBytes])<<8|uint16(b[2+cidBytes]))
 	if !l.in.fresh(pn) {
+		l.heardAgain(now, from, b, pn)
 		return
 	}
 	plain, ok := l.recv.open(b, pn, now)
@@ -35,9 +36,16 @@ func (l *Line) receive(now time.Time, from netip.AddrPort, idx uint32, b []byte)
 		l.inbox.refused = true
 		return
 	}
+	previous := l.lastHeard
+	l.heard(now)
+	switch {
+	case pn < l.in.largest:
+		l.cameLate()
+	case pn == about+1: // a longer gap may be an outage that this side didn't notice
+		l.missed(now, previous)
+	}
 	odd := l.in.take(pn, now)
 	l.recv.forget(l.in.largest)
-	l.lastHeard = now
 	l.confirm(from)
 	if idx > l.rx {
 		l.rx = idx
@@ -148,7 +156,7 @@ func (l *Line) follow(now time.Time, from netip.AddrPort, size int, newest bool)
 	if l.path.to.Addr() != from.Addr() { // perhaps another network, so discard the measurements
 		inFlight := l.congestion.inFlight
 		l.congestion, l.timing = newCongestion(now), timing{}
-		l.congestion.inFlight = inFlight
+		l.congestion.inFlight, l.history = inFlight, history{}
 	}
 	l.path, l.checks = next, 0
 	if !l.unanswered.IsZero() { // what went to the old address couldn't be acknowledged
@@ -197,7 +205,7 @@ func (l *Line) acknowledged(now time.Time, a *ack) {
 	if largest >= l.pn {
 		return // that packet was never sent
 	}
-	kept, progress, oldest := l.sent[:0], false, sentPacket{}
+	kept, progress, oldest, windowWasFull := l.sent[:0], false, sentPacket{}, l.congestion.limited
 	for i := range l.sent {
 		s := &l.sent[i]
 		if s.pn > largest || s.pn < largest && (largest-s.pn > ackWindow || a.got>>(largest-s.pn-1)&1 == 0) {
@@ -212,6 +220,7 @@ func (l *Line) acknowledged(now time.Time, a *ack) {
 		}
 		if s.lost {
 			l.reorder = min(l.reorder+1, 16) // it was late, not lost
+			l.cameLate()
 		}
 		l.send.acked = l.send.acked || s.phase == l.send.phase
 		l.congestion.arrived(s, now, &l.timing)
@@ -221,6 +230,7 @@ func (l *Line) acknowledged(now time.Time, a *ack) {
 	if !progress {
 		return
 	}
+	l.learn(now, windowWasFull)
 	l.timing.backoff, l.probe = 0, false
 	l.unanswered = time.Time{}
 	if l.flying() {
@@ -258,6 +268,7 @@ func (l *Line) declareLost(now time.Time) {
 			continue
 		}
 		l.lose(s)
+		l.missed(now, s.at)
 	}
 	if !l.flying() { // everything is acknowledged or queued for resending
 		l.unanswered = time.Time{}

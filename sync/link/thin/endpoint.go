@@ -31,6 +31,11 @@ type Config struct {
 	// Count is told of the traffic with each peer, in both directions and with the headers of UDP and IP. A call that
 	// is never answered isn't counted, since there may be no network at all. It must not block, and may be nil.
 	Count func(peer ed25519.PublicKey, bytes int)
+	// Frugal reports whether data is scarce now, so that no copies are sent. It must not block, and may be nil.
+	Frugal func() bool
+	// InCall reports whether a frame may travel in a call, which has no forward secrecy. The first one that may not
+	// waits for the answer, with all that follow it. If InCall is nil, any may.
+	InCall func(frame []byte) bool
 }
 
 // Endpoint runs a device's connections without doing any I/O. The caller passes in datagrams with Receive and time with
@@ -42,13 +47,15 @@ type Endpoint struct {
 
 	lines    map[*Line]bool
 	names    map[[cidBytes]byte][]name
-	calls    map[[idBytes]byte][]*Line // outgoing handshakes that await a response
+	calls    map[[idBytes]byte][]*Line // outgoing connections, by their handshake's id
 	answered map[[16]byte]*Line        // incoming connections, by their handshake's hash
 	seen     map[[16]byte]bool         // accepted handshakes, to detect replays
 	order    [][16]byte                // of seen, the oldest first
 	accepted []*Line
 	queue    queue
 	out      []Datagram
+
+	histories map[string]history // by peer key
 
 	second   int64 // in which calls are counted
 	computed int
@@ -78,6 +85,7 @@ func NewEndpoint(c Config) (*Endpoint, error) {
 	e := &Endpoint{
 		config: c, lines: map[*Line]bool{}, names: map[[cidBytes]byte][]name{}, calls: map[[idBytes]byte][]*Line{},
 		answered: map[[16]byte]*Line{}, seen: map[[16]byte]bool{}, from: map[netip.Prefix]int{},
+		histories: map[string]history{},
 	}
 	for _, k := range c.Keys {
 		if k == nil || k.Curve() != ecdh.X25519() {

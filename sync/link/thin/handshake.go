@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"net/netip"
+	"slices"
 	"time"
 
 	"github.com/flynn/noise"
@@ -31,6 +32,7 @@ func (e *Endpoint) Dial(now time.Time, to netip.AddrPort, peer ed25519.PublicKey
 	l.peer, l.caller, l.confirmed, l.handshake = peer, true, true, h
 	l.mac, l.hold, l.path = macKey(key.Bytes()), now.Add(holdCall), path{to: to, valid: true}
 	l.due = l.hold
+	l.recall(now)
 	e.lines[l] = true
 	e.place(l)
 	return l, nil
@@ -49,9 +51,14 @@ func (e *Endpoint) giveUp(peer ed25519.PublicKey) {
 // flight returns a handshake message's payload: the byte form, which says how frames are listed, and their bytes b.
 func flight(form byte, b []byte) []byte { return append([]byte{form}, b...) }
 
-// firstFrames returns the handshake payload, with as many of the queued frames as fit.
+// firstFrames returns the handshake payload, with as many of the queued frames as fit and may go there.
 func (l *Line) firstFrames(room int) []byte {
 	_, frames := l.outbox.run(room - 1)
+	if may := l.e.config.InCall; l.caller && may != nil {
+		if i := slices.IndexFunc(frames, func(f []byte) bool { return !may(f) }); i >= 0 {
+			frames = frames[:i]
+		}
+	}
 	form, b := appendFrames(nil, frames)
 	l.early = len(frames)
 	for i := range frames {
@@ -68,6 +75,7 @@ func (l *Line) workCall(now time.Time) {
 	case l.call == nil && now.Before(l.hold):
 		return
 	case l.call == nil:
+		l.called = now
 		l.makeCall()
 	case now.Before(l.resend):
 		l.due = l.resend
@@ -76,10 +84,14 @@ func (l *Line) workCall(now time.Time) {
 		l.fail(ErrNoAnswer)
 		return
 	}
+	l.waitedInVain(l.tries)
 	l.sendCall(now)
 	wait := firstRTO
 	for range min(l.tries, 8) {
 		wait = wait * 3 / 2
+	}
+	if l.tries == 0 {
+		wait = l.expected((1+amplification)*(len(l.call)+headerBytes), wait)
 	}
 	l.tries++
 	l.resend = now.Add(wait)
@@ -107,7 +119,9 @@ func (l *Line) sendCall(now time.Time) {
 		head |= withCookie
 	}
 	b := append([]byte{head}, mac[:]...)
-	l.emit(now, append(append(b, l.cookie...), l.call...))
+	b = append(append(b, l.cookie...), l.call...)
+	l.emit(now, b)
+	l.keepSpare(now, b)
 }
 
 // receiveRetry repeats a handshake with the cookie that the responder sent.
@@ -119,7 +133,9 @@ func (e *Endpoint) receiveRetry(now time.Time, b []byte) {
 		if l.state == calling && l.retries < 4 { // anyone can send these
 			l.retries++
 			l.cookie = append([]byte(nil), b[1+idBytes:]...)
+			l.spares = nil // they lack the cookie
 			l.sendCall(now)
+			e.touch(l, now)
 		}
 	}
 }
@@ -131,6 +147,7 @@ func (e *Endpoint) receiveAnswer(now time.Time, b []byte) {
 	}
 	for _, l := range e.calls[[idBytes]byte(b[1:])] {
 		if l.state != calling {
+			l.answeredAgain(now, b)
 			continue
 		}
 		plain, out, in, err := l.handshake.ReadMessage(nil, b[1+idBytes:])
@@ -138,13 +155,13 @@ func (e *Endpoint) receiveAnswer(now time.Time, b []byte) {
 			continue // not this call's, or forged
 		}
 		l.count(inbound, b)
+		l.answer = slices.Clone(b)
 		l.answeredBy(now, plain, out, in)
 		return
 	}
 }
 
 func (l *Line) answeredBy(now time.Time, plain []byte, out, in *noise.CipherState) {
-	l.e.forgetCall(l)
 	frames, err := decodeFrames(plain[0]&^formConfirm, plain[1:])
 	if err != nil {
 		l.fail(err)
@@ -152,8 +169,13 @@ func (l *Line) answeredBy(now time.Time, plain []byte, out, in *noise.CipherStat
 	}
 	l.opened(now, out, in)
 	l.outbox.arrived(0, l.early)
+	l.spares = nil
+	l.heard(now)
 	if l.tries == 1 {
-		l.timing.sample(now.Sub(l.resend.Add(-firstRTO)))
+		l.timing.sample(now.Sub(l.called))
+		l.learn(now, false)
+	} else {
+		l.missed(now, l.called)
 	}
 	l.inbox.take(0, frames)
 	if plain[0]&formConfirm != 0 {
@@ -163,11 +185,26 @@ func (l *Line) answeredBy(now time.Time, plain []byte, out, in *noise.CipherStat
 	l.e.touch(l, now)
 }
 
+// answeredAgain handles a second answer to a call. Unless it replies to a copy, it shows that a repeated call wasn't
+// lost: the round trip is longer than was thought.
+func (l *Line) answeredAgain(now time.Time, b []byte) {
+	if !slices.Equal(b, l.answer) {
+		return
+	}
+	l.count(inbound, b)
+	l.answer = nil
+	if l.tries > 1 && !l.copying(now) {
+		l.cameLate()
+		l.history.rtt, l.history.rate = l.timing.least, 0
+		l.remember()
+	}
+}
+
 // opened installs the session keys from the handshake.
 func (l *Line) opened(now time.Time, send, recv *noise.CipherState) {
 	l.send, l.recv = newDirection(send.UnsafeKey(), now), newDirection(recv.UnsafeKey(), now)
 	l.state, l.handshake, l.lastHeard = open, nil, now
-	l.congestion.deliveredAt, l.congestion.paced = now, now
+	l.congestion.deliveredAt, l.congestion.paced = now, time.Time{} // two packets may go at once
 	l.e.register(l)
 }
 
@@ -259,6 +296,7 @@ func (e *Endpoint) answerCall(now time.Time, from netip.AddrPort, b, message []b
 	l.peer, l.handshake, l.state, l.hold = peer, h, answering, now.Add(holdAnswer)
 	l.path = path{to: from, in: len(b), valid: b[0]&withCookie != 0 && e.cookieHolds(now, from, b[1+macBytes:1+macBytes+cookieBytes])}
 	l.id, l.mark, l.pending = callID(message), mark, pending
+	l.recall(now)
 	l.count(inbound, b)
 	l.inbox.take(0, frames)
 	e.lines[l], e.answered[mark] = true, l

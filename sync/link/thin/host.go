@@ -16,6 +16,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
 // ErrPortTaken means that a host can't listen because its port is in use.
@@ -34,6 +35,7 @@ type HostConfig struct {
 	// nothing else.
 	AcceptRevoked bool
 	Count         func(peer ed25519.PublicKey, bytes int) // as in Config
+	Frugal        func() bool                             // as in Config
 }
 
 // Host runs an Endpoint on a UDP socket. It dials and accepts Conns.
@@ -79,7 +81,7 @@ func newHost(c HostConfig, s socket) (*Host, error) {
 	}
 	e, err := NewEndpoint(Config{
 		Keys: c.Keys, Peer: peerOf(c.Directory, c.AcceptRevoked), Rand: c.Rand,
-		Stall: c.Stall, MaxLines: c.MaxLines, Count: c.Count,
+		Stall: c.Stall, MaxLines: c.MaxLines, Count: c.Count, Frugal: c.Frugal, InCall: reconcile.IsGreeting,
 	})
 	if err != nil {
 		return nil, err
@@ -210,9 +212,9 @@ func (h *Host) noWay(to netip.AddrPort) {
 	h.unreachable[to] = true
 }
 
-// Dial returns a connection to a peer without waiting for the handshake, which carries the first frames written. A
-// failure shows in ReadFrame. Nothing is read until the peer has authenticated, and only the peer can decrypt what is
-// written.
+// Dial returns a connection to a peer without waiting for the handshake, which carries the session's greeting but
+// never a record. A failure shows in ReadFrame. Nothing is read until the peer has authenticated, and only the peer can
+// decrypt what is written.
 func (h *Host) Dial(ctx context.Context, address string, peer ed25519.PublicKey) (*Conn, error) {
 	to, err := resolve(ctx, address)
 	if err != nil {

@@ -44,6 +44,7 @@ type Line struct {
 	cookie    []byte
 	retries   int
 	tries     int
+	called    time.Time // when the call first went
 	resend    time.Time
 	answer    []byte // the response, whole
 	early     int    // frames in the first flight
@@ -79,6 +80,12 @@ type Line struct {
 	closed     time.Time // when Close was called; zero: not yet
 	bytes      [2]uint64 // in, out
 	reported   uint64    // those of them that Config.Count was told of
+
+	history     history
+	upSince     time.Time // when the link came back after it was down
+	missedUntil time.Time // when a datagram that hasn't come counts as lost; zero: none is missed
+	spares      []spare
+	copyHeard   time.Time // when the peer last sent a packet twice
 
 	due   time.Time // of the next thing to do; zero: none
 	place int       // in the endpoint's queue
@@ -165,6 +172,7 @@ func (l *Line) work(now time.Time) {
 	if l.state == open {
 		l.workOpen(now)
 	}
+	l.sendCopies(now)
 }
 
 func (l *Line) workOpen(now time.Time) {
@@ -174,6 +182,7 @@ func (l *Line) workOpen(now time.Time) {
 		return
 	}
 	l.findLost(now)
+	l.countLoss(now)
 	l.transmit(now)
 	if l.closed.IsZero() || !l.outbox.done() || !l.inbox.ended {
 		return
@@ -223,8 +232,9 @@ func (l *Line) watch(now time.Time) {
 			l.hurry(now, false)
 		}
 	}
-	if l.flying() && l.after(now, l.asked.Add(l.timing.rto())) {
+	if l.flying() && l.after(now, l.asked.Add(l.probeWait())) {
 		l.timing.backoff++
+		l.waitedInVain(l.timing.backoff)
 		l.asked = now
 		l.probe = true
 		l.soon(now.Add(l.timing.rto()))
@@ -370,6 +380,9 @@ func (l *Line) ship(now time.Time, p *payload, counted bool) bool {
 	if counted {
 		l.probe = false
 	}
+	if len(p.frames) > 0 || !l.caller || l.pn == 0 && p.eliciting() { // a first ping confirms the connection
+		l.keepSpare(now, b)
+	}
 	l.pn++
 	l.emit(now, b)
 	return true
@@ -418,7 +431,7 @@ func (l *Line) track(now time.Time, p *payload, size int) {
 	if l.unanswered.IsZero() {
 		l.unanswered = now
 	}
-	l.soon(now.Add(l.timing.rto()))
+	l.soon(now.Add(l.probeWait()))
 }
 
 // flying reports whether a sent packet awaits its ack, not counting those whose ack the peer may delay (patient).

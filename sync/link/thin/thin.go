@@ -4,7 +4,7 @@
 // The protocol is Noise IK over UDP. The initiator knows the responder's X25519 key from its certificate, and sends its
 // first frames, encrypted, in the first datagram. The reply comes in the second, and both sides have then proved their
 // keys. Anyone can record and replay the first flight, so it may carry only messages that are harmless to receive
-// twice, as reconcile's first messages are.
+// twice. It has no forward secrecy either, so a [Host] puts only a session's greeting there, and never a record.
 //
 // An [Endpoint] is the whole protocol without the socket. It takes and returns datagrams, is given the time, and
 // reports its next deadline. It has no goroutines and its randomness is injected, so tests run it in virtual time and
