@@ -225,10 +225,11 @@ func (d *Daemon) carrier() replica.Carrier {
 	if slow == nil {
 		return d.router.Fast(d.fastCarrier())
 	}
-	return d.router.Carrier(transport.Config{
+	d.routing.chooser = d.router.Carrier(transport.Config{
 		Fast: d.fastCarrier(), Thin: d.revocation.OverThinLink(slow, d.opts.Now), AbortThin: abort,
 		Now: d.opts.clock.Steady,
 	})
+	return d.routing.chooser
 }
 
 // contactRecorder notes each contact with a peer, for the engine and for the province's list of machines.

@@ -143,6 +143,12 @@ func TestSlowOfficeCallsAnHTTPSProvinceOverTheThinLinkUnlessUDPIsDropped(t *test
 		t.Errorf("%d calls by HTTPS; want none", calls)
 	}
 
+	id := testkit.Must(datadir.ReadDevice(officeDir)).String()
+	if _, err := province.Visit(t.Context(), id); err != nil {
+		t.Errorf("the province can't open the office's page: %v", err)
+	}
+	wantWays("during a visit", connections.WebSocket, connections.Thin)
+
 	front.dropsUDP.Store(true)
 	restart()
 	wantWays("when UDP is dropped", connections.WebSocket, connections.WebSocket)

@@ -133,7 +133,7 @@ func (d *Daemon) newRemotePages() *remotepage.Service {
 	d.remotePages = remotepage.New(remotepage.Config{
 		Device: d.self.Claims.Device, Certificate: d.self.Certificate, Directory: d.self.Directory,
 		Host: func() *link.Host { return d.host }, Peers: d.peerStates, DeviceName: d.DeviceName,
-		API: d.apiConfig, Shutdown: d.shutDownServer, Log: d.opts.Log,
+		API: d.apiConfig, Shutdown: d.shutDownServer, Summon: d.summon, Log: d.opts.Log,
 	})
 	return d.remotePages
 }

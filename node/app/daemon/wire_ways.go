@@ -3,6 +3,7 @@ package daemon
 import (
 	"cmp"
 	"context"
+	"crypto/ed25519"
 	"net"
 	"slices"
 	"sync/atomic"
@@ -14,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/peers/allowance"
 	"github.com/vungxa/vungxa/node/peers/connections"
 	"github.com/vungxa/vungxa/node/peers/connections/redial"
+	"github.com/vungxa/vungxa/node/peers/connections/transport"
 	"github.com/vungxa/vungxa/node/peers/fallback"
 	"github.com/vungxa/vungxa/node/peers/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/peers/online"
@@ -29,6 +31,7 @@ type routing struct {
 	connected loop.Signal            // a server has been reached
 	uplink    atomic.Pointer[Daemon] // on a province's server: its uplink's node, once that is open
 	changed   loop.Signal            // an administrator has changed the settings
+	chooser   *transport.Chooser     // on a running node that has the thin link
 	publisher *fallback.Publisher    // on a running main machine
 	caller    *fallback.Caller       // on a running PC
 	meter     *allowance.Meter       // on an office's machine
@@ -127,6 +130,13 @@ func (d *Daemon) Addresses(ctx context.Context, r addresses.AddressRequest) (add
 		return addresses.ServerAddresses{}, province.ErrNoProvince
 	}
 	return d.addressServer().Do(ctx, r)
+}
+
+// summon has a peer that is connected over the thin link call by TCP.
+func (d *Daemon) summon(ctx context.Context, peer ed25519.PublicKey) {
+	if d.routing.chooser != nil {
+		d.routing.chooser.Summon(ctx, peer)
+	}
 }
 
 // acceptTunnel hands a tunnelled sync connection to the host. The desk uses it, being constructed before the host.

@@ -55,7 +55,7 @@ func (s *Service) proxy(address, device string) http.Handler {
 		Transport: &http.Transport{
 			MaxConnsPerHost: maxConnections, DisableCompression: true,
 			DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
-				conn, _, err := s.tunnels.Dial(ctx, device)
+				conn, _, err := s.dial(ctx, device)
 				return conn, err
 			},
 		},

@@ -7,11 +7,13 @@ package remotepage
 import (
 	"cmp"
 	"context"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"log/slog"
 	"net"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 
@@ -44,7 +46,9 @@ type Config struct {
 	API func() api.Config
 	// Shutdown stops a server, and lets the requests that are under way finish.
 	Shutdown func(*http.Server) error
-	Log      *slog.Logger
+	// Summon has a peer that is connected over the thin link, which carries no pages, call by TCP.
+	Summon func(context.Context, ed25519.PublicKey)
+	Log    *slog.Logger
 }
 
 // Request asks for another node's page. To is the machine's name or its device ID.
@@ -146,9 +150,24 @@ func (s *Service) routesToPeers() []visit.Line {
 	return append(connected, others...)
 }
 
+// dial opens a tunnel, after summoning the peer that to names, or the main machine that has to relay to it.
+func (s *Service) dial(ctx context.Context, to string) (net.Conn, []visit.Found, error) {
+	id, _ := crdt.ParseDevice(strings.TrimSpace(to)) // It may be a name.
+	wanted, known := s.cfg.Directory.ByDevice(id)
+	for _, peer := range s.cfg.Peers() {
+		claims, _ := s.cfg.Directory.ByDevice(peer.Device)
+		relays := known && claims.Role == identity.RoleBox && slices.Equal(claims.Scopes, wanted.Scopes)
+		if peer.Connected && (peer.Device == id || relays || discovery.IsNamed(to, claims)) {
+			s.cfg.Summon(ctx, peer.PeerKey)
+			break
+		}
+	}
+	return s.tunnels.Dial(ctx, to)
+}
+
 // Visit opens another node's page on this machine, and returns its address here. It stays open until this node stops.
 func (s *Service) Visit(ctx context.Context, to string) (Visited, error) {
-	conn, found, err := s.tunnels.Dial(ctx, to)
+	conn, found, err := s.dial(ctx, to)
 	if err != nil {
 		s.cfg.Log.Debug("another node's page can't be reached", "error", err)
 		if id, parsing := crdt.ParseDevice(strings.TrimSpace(to)); parsing == nil {

@@ -158,7 +158,7 @@ func (r *Router) remember(server crdt.Device, configured string, way Way) {
 
 // Carrier returns the carrier that chooses between a peer's fast ways and its thin link, and keeps its judgement in the
 // Settings. cfg needs only Fast, Thin, AbortThin and Now.
-func (r *Router) Carrier(cfg transport.Config) replica.Carrier {
+func (r *Router) Carrier(cfg transport.Config) *transport.Chooser {
 	cfg.Fast, cfg.Thin, cfg.Log = r.Fast(cfg.Fast), thin{cfg.Thin, r}, r.cfg.Log
 	cfg.Ways, cfg.ThinAddress = r.Count, r.thinAddress
 	cfg.Recall = func(peer ed25519.PublicKey) transport.Memory { return r.cfg.Settings.linkMemory(r.deviceOf(peer)) }

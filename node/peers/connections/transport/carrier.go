@@ -7,6 +7,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"errors"
+	"io"
 	"log/slog"
 	"net"
 	"strings"
@@ -63,8 +64,12 @@ type linkState struct {
 	Memory
 	thinMissed bool              // the thin link went first and was silent, so the next call is by TCP
 	failures   int               // calls by TCP that have failed since the peer last answered on either carrier
-	fastUntil  time.Time         // TCP goes first until then, because it has carried a fast transfer
+	fastUntil  time.Time         // TCP goes first until then, after a fast transfer or at the peer's wish
 	moving     chan replica.Conn // gives the connection that is being made in the background; nil if none is
+
+	calledThin replica.Conn  // the peer's latest call, if that came over the thin link
+	turnAway   bool          // its next call over the thin link isn't taken
+	summoned   chan struct{} // closed when its next call is taken; may be nil
 }
 
 // NewChooser combines two carriers.
@@ -158,17 +163,22 @@ func (t target) dialFast(ctx context.Context, hurried, wasUp bool) (replica.Conn
 }
 
 func (t target) dialThinFirst(ctx context.Context, wasUp bool) (replica.Conn, error) {
-	return t.dialThin(ctx, replica.ErrOtherWay, func(s *linkState, took time.Duration, answered bool) {
-		if s.thinMissed = !answered; answered {
+	return t.dialThin(ctx, replica.ErrOtherWay, func(s *linkState, took time.Duration, err error) {
+		switch {
+		case err == nil:
 			s.thinAnswered(took, wasUp)
+		case errors.Is(err, io.EOF): // The peer has hung up, as Summon does. So UDP gets through.
+			s.fastUntil = t.cfg.Now().Add(fastPause)
+		default:
+			s.thinMissed = true
 		}
 	})
 }
 
 func (t target) dialThinLast(ctx context.Context, fastErr error) (replica.Conn, error) {
 	silence := errors.Join(fastErr, replica.ErrNoAnswer)
-	conn, err := t.dialThin(ctx, silence, func(s *linkState, _ time.Duration, answered bool) {
-		if answered {
+	conn, err := t.dialThin(ctx, silence, func(s *linkState, _ time.Duration, err error) {
+		if err == nil {
 			s.Poor, s.fastUntil = max(s.Poor, suspected), time.Time{}
 		}
 	})
@@ -180,7 +190,7 @@ func (t target) dialThinLast(ctx context.Context, fastErr error) (replica.Conn, 
 
 // dialThin returns a connection that fails with silence unless a frame arrives within thinWait. note is told which.
 func (t target) dialThin(
-	ctx context.Context, silence error, note func(s *linkState, took time.Duration, answered bool),
+	ctx context.Context, silence error, note func(s *linkState, took time.Duration, err error),
 ) (replica.Conn, error) {
 	conn, err := t.cfg.Thin.Dial(ctx, t.thinAt, t.peer)
 	if err != nil {
@@ -193,7 +203,7 @@ func (t target) dialThin(
 			return err
 		}
 		t.update(t.peer, func(s *linkState) {
-			if note(s, t.cfg.Now().Sub(began), err == nil); err == nil {
+			if note(s, t.cfg.Now().Sub(began), err); err == nil {
 				s.failures = 0
 			}
 		})
@@ -227,8 +237,8 @@ func (c *unprovenConn) ReadFrame() ([]byte, error) {
 // other carrier and outgoing calls keep working.
 func (c *Chooser) Accept(ctx context.Context) (replica.Conn, error) {
 	c.startAccepting.Do(func() {
-		go c.acceptFrom(ctx, "libp2p", c.cfg.Fast)
-		go c.acceptFrom(ctx, "thin", c.cfg.Thin)
+		go c.acceptFrom(ctx, "libp2p", c.cfg.Fast, false)
+		go c.acceptFrom(ctx, "thin", c.cfg.Thin, true)
 	})
 	select {
 	case conn := <-c.accepted:
@@ -238,7 +248,7 @@ func (c *Chooser) Accept(ctx context.Context) (replica.Conn, error) {
 	}
 }
 
-func (c *Chooser) acceptFrom(ctx context.Context, name string, from replica.Carrier) {
+func (c *Chooser) acceptFrom(ctx context.Context, name string, from replica.Carrier, isThin bool) {
 	wait := acceptBackoffMin
 	for {
 		conn, err := from.Accept(ctx)
@@ -252,6 +262,10 @@ func (c *Chooser) acceptFrom(ctx context.Context, name string, from replica.Carr
 			continue
 		}
 		wait = acceptBackoffMin
+		if !c.admits(conn, isThin) {
+			_ = conn.Close() // The peer calls again.
+			continue
+		}
 		select {
 		case c.accepted <- conn:
 		case <-ctx.Done():

@@ -6,6 +6,7 @@ import (
 	"crypto/ed25519"
 	"errors"
 	"log/slog"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -37,7 +38,8 @@ func (c *caller) Accept(ctx context.Context) (replica.Conn, error) {
 // silent is a connection that nobody uses.
 type silent struct{ replica.Conn }
 
-func (silent) Close() error { return nil }
+func (silent) Close() error               { return nil }
+func (silent) PeerKey() ed25519.PublicKey { return nil }
 
 // A carrier that can't take calls is told of and tried again, less and less often, and
 // the other one goes on.
@@ -71,4 +73,53 @@ func TestOneCarrierFails(t *testing.T) {
 		}
 		synctest.Wait() // both pumps end
 	})
+}
+
+// door is a carrier at which a test lets calls arrive.
+type door struct {
+	replica.Carrier
+	calls chan replica.Conn
+}
+
+func (d door) Accept(ctx context.Context) (replica.Conn, error) {
+	select {
+	case conn := <-d.calls:
+		return conn, nil
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+func TestSummonTurnsOneThinCallAwayAndEndsAtTheNextCall(t *testing.T) {
+	for _, next := range []string{tcp, udp} {
+		synctest.Test(t, func(t *testing.T) {
+			doors := map[string]door{tcp: {calls: make(chan replica.Conn)}, udp: {calls: make(chan replica.Conn)}}
+			c := NewChooser(Config{Fast: doors[tcp], Thin: doors[udp]})
+			go func() {
+				for err := error(nil); err == nil; {
+					_, err = c.Accept(t.Context())
+				}
+			}()
+			call := func(kind string) *modelConn {
+				conn := &modelConn{closed: make(chan struct{})}
+				doors[kind].calls <- conn
+				synctest.Wait()
+				return conn
+			}
+			first := call(udp)
+			var ended atomic.Bool
+			go func() { c.Summon(t.Context(), first.PeerKey()); ended.Store(true) }()
+			synctest.Wait()
+			if first.isOpen() || call(udp).isOpen() || ended.Load() {
+				t.Error("the first call or the second is kept, or the wait has ended")
+			}
+			if !call(next).isOpen() || !ended.Load() {
+				t.Errorf("the third call, by %s, is turned away or hasn't ended the wait", next)
+			}
+			last := call(tcp)
+			if c.Summon(t.Context(), last.PeerKey()); !last.isOpen() {
+				t.Error("a call by TCP is closed")
+			}
+		})
+	}
 }

@@ -185,6 +185,10 @@ func (c *modelConn) WriteFrames([][]byte) error {
 	}
 }
 
+func (c *modelConn) isOpen() bool { return c.WriteFrames(nil) == nil }
+
+func (c *modelConn) PeerKey() ed25519.PublicKey { return ed25519.PublicKey("peer") }
+
 func (c *modelConn) Close() error {
 	c.once.Do(func() { close(c.closed) })
 	return nil
@@ -355,7 +359,7 @@ func TestMovedConnectionIsClosedIfNobodyCallsAgain(t *testing.T) {
 		o.stored = Memory{Poor: proved, SkipThin: doubted}
 		o.connect()
 		time.Sleep(time.Minute)
-		if o.want("the move", udp, tcp, udp); o.last.WriteFrames(nil) == nil {
+		if o.want("the move", udp, tcp, udp); o.last.isOpen() {
 			t.Error("the new connection is still open")
 		}
 	})

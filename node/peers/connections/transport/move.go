@@ -66,11 +66,12 @@ func (t target) preferFast(pause time.Duration) {
 
 // proveThin returns a thin connection on which the peer has answered. A peer sends its first frame without being asked.
 func (t target) proveThin() (replica.Conn, error) {
-	conn, err := t.dialThin(context.Background(), replica.ErrNoAnswer, func(s *linkState, took time.Duration, ok bool) {
-		if s.SkipThin = dropped; ok {
+	note := func(s *linkState, took time.Duration, err error) {
+		if s.SkipThin = dropped; err == nil {
 			s.thinAnswered(took, true)
 		}
-	})
+	}
+	conn, err := t.dialThin(context.Background(), replica.ErrNoAnswer, note)
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,50 @@
+package transport
+
+import (
+	"context"
+	"crypto/ed25519"
+	"time"
+
+	"github.com/vungxa/vungxa/sync/replica"
+)
+
+// summonWait allows for a caller's backoff, a thin call that is turned away, and connecting by TCP.
+const summonWait = 45 * time.Second
+
+// Summon has a peer that has called over the thin link call by TCP, which alone can carry its page, and waits for that.
+// It hangs up, and turns the next thin call away. A peer that can't use TCP is let in at the call after that.
+func (c *Chooser) Summon(ctx context.Context, peer ed25519.PublicKey) {
+	done := make(chan struct{})
+	before := c.update(peer, func(s *linkState) {
+		if s.calledThin != nil {
+			s.summoned, s.turnAway, s.calledThin = done, true, nil
+		}
+	})
+	if before.calledThin == nil {
+		return
+	}
+	_ = before.calledThin.Close() // Its session notices.
+	select {
+	case <-done:
+	case <-ctx.Done():
+	case <-time.After(summonWait):
+	}
+}
+
+// admits notes a call from a peer, and reports whether it is to be taken.
+func (c *Chooser) admits(conn replica.Conn, isThin bool) bool {
+	before := c.update(conn.PeerKey(), func(s *linkState) {
+		turnAway := s.turnAway && isThin
+		if s.turnAway, s.calledThin = false, nil; turnAway {
+			return
+		}
+		if isThin {
+			s.calledThin = conn
+		}
+		if s.summoned != nil {
+			close(s.summoned)
+			s.summoned = nil
+		}
+	})
+	return !isThin || !before.turnAway
+}
