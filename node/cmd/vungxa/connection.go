@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
@@ -126,6 +127,7 @@ func (p provinceAddress) Run(ctx context.Context, c *console) error {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(now) })
 	}
 	c.say("Địa chỉ của máy chủ này: %s", "This server's addresses: %s", strings.Join(now.Addresses, ", "))
+	recommendThinPort(c, now.ThinPort)
 	if !now.Named {
 		recommendName(c)
 	}
@@ -168,4 +170,13 @@ func (p provinceAddress) announce(ctx context.Context, c *console) (addresses.Se
 func recommendName(c *console) {
 	c.say("Nên dùng tên miền thay cho địa chỉ IP: khi chuyển máy chủ, chỉ cần sửa DNS.",
 		"A DNS name is better than an IP address: moving the server then takes one change in DNS.")
+}
+
+// recommendThinPort names the thin link's port, which a server behind a reverse proxy may leave closed.
+func recommendThinPort(c *console, port int) {
+	if port != 0 && c.level != level.Centre {
+		c.say("Không bắt buộc: mở thêm udp/%s để các xã có đường truyền chậm đồng bộ nhanh hơn.",
+			"Optional: open udp/%s too, so that communes with a slow link sync sooner.",
+			strconv.Itoa(port)) // As a number, its digits would be grouped.
+	}
 }

@@ -245,6 +245,7 @@ func (m memberJoin) explainReverseProxy(c *console, syncPort int) {
 		strconv.Itoa(syncPort)) // As a number, its digits would be grouped.
 	command := c.level.Fill("    vungxa {province} address --dir ") + osfile.Quote(m.Dir) + " " + address
 	c.say("%s", "%s", command)
+	recommendThinPort(c, syncPort)
 }
 
 type memberRemove struct {

@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/app/daemon"
 	"github.com/vungxa/vungxa/node/base/places"
 	"github.com/vungxa/vungxa/node/base/places/level"
+	"github.com/vungxa/vungxa/node/base/system/ports"
 	"github.com/vungxa/vungxa/node/base/text/fold"
 	"github.com/vungxa/vungxa/node/machine/audit/auditlog"
 	"github.com/vungxa/vungxa/node/machine/usbdrive"
@@ -119,9 +120,9 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 	if err != nil {
 		return err
 	}
-	ports := province.FirewallPorts(config)
+	open := province.FirewallPorts(config)
 	if n.JSON {
-		out := map[string]any{"dir": n.Dir, "province": p.Code, "officer": officer, "ports": ports}
+		out := map[string]any{"dir": n.Dir, "province": p.Code, "officer": officer, "ports": open}
 		return json.NewEncoder(c.out).Encode(withNextStep(out, config, n.Dir))
 	}
 	c.say("Đã lập máy chủ của %s trong %s.", "Founded the server of %s in %s.", p.Name, n.Dir)
@@ -130,7 +131,7 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 	c.say("Chạy nó:                  vungxa run --dir %s",
 		"Run it:                    vungxa run --dir %s", osfile.Quote(n.Dir))
 	c.say("Tên đăng nhập:            %s", "Sign in as:                %s", officer)
-	c.say("Mở trong tường lửa:       %s", "Open in the firewall:      %s", strings.Join(ports, ", "))
+	c.say("Mở trong tường lửa:       %s", "Open in the firewall:      %s", strings.Join(open, ", "))
 	c.say("Đặt địa chỉ:              vungxa {province} address --dir %s https://TÊN-MIỀN",
 		"Set its address:           vungxa {province} address --dir %s https://DNS-NAME", osfile.Quote(n.Dir))
 	c.say("In khóa để cất trong két: vungxa {province} key print --dir %s --to TỆP.html",
@@ -142,6 +143,7 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 	recommendName(c)
 	c.say("Địa chỉ https:// cần một reverse proxy như nginx; khi đó tường lửa chỉ cần mở tcp/443.",
 		"An https:// address needs a reverse proxy such as nginx. The firewall then needs only tcp/443.")
+	recommendThinPort(c, ports.Number(config.Thin))
 	return err
 }
 

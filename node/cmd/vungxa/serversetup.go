@@ -149,6 +149,7 @@ func (s serverSetup) explainRest(c *console, officer, address string) error {
 	if ports.IsWeb(strings.ToLower(address)) {
 		c.say("3. Cài nginx theo /usr/share/vungxa/nginx.conf, và mở tcp/443 trong tường lửa.",
 			"3. Set up nginx with /usr/share/vungxa/nginx.conf, and open tcp/443 in the firewall.")
+		recommendThinPort(c, ports.Number(config.Thin))
 	} else {
 		c.say("3. Mở trong tường lửa: %s", "3. Open in the firewall: %s", strings.Join(province.FirewallPorts(config), ", "))
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/base/loop"
 	"github.com/vungxa/vungxa/node/base/places"
+	"github.com/vungxa/vungxa/node/base/places/level"
 	"github.com/vungxa/vungxa/node/base/system/ports"
 	"github.com/vungxa/vungxa/node/feature/audit"
 	"github.com/vungxa/vungxa/node/feature/downlink"
@@ -177,7 +178,8 @@ func (s *Server) Status() (ServerAddresses, error) {
 	if newest.AtMS == 0 {
 		status.Addresses = []string{s.Default()}
 	}
-	if len(s.thinAt(newest.Addresses)) > 0 {
+	province := s.Self.Config.Province // The centre sends nothing down.
+	if len(s.thinAt(newest.Addresses)) > 0 && (province == nil || level.Of(province.Code) != level.Centre) {
 		status.ThinPort = ports.Number(s.Self.Config.Thin)
 	}
 	status.Named = slices.ContainsFunc(status.Addresses, func(address string) bool {

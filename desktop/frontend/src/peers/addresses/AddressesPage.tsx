@@ -31,7 +31,10 @@ export function AddressesPage() {
   const row = (status: Addresses): SettingRow => ({
     name: t('settings.addresses'),
     value: status.addresses.join('\n'),
-    remark: status.announced_ms === 0 && t('addresses.unset'),
+    remark:
+      status.announced_ms === 0
+        ? t('addresses.unset')
+        : status.thin_port !== undefined && t('addresses.thinPort', { port: String(status.thin_port) }),
     dialog: (props) => <AddressDialog {...props} status={status} />,
   })
   return (

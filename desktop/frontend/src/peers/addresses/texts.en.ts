@@ -12,6 +12,7 @@ export default {
     announce: 'Send to the communes',
     useName: 'A DNS name is better than an IP address: moving the server then takes one change in DNS.',
     unset: 'Nobody has set this address yet. Check that it can be reached from outside.',
+    thinPort: 'Optional: open UDP port {{port}}, so that communes with a slow link sync sooner.',
     since:
       'Announced at {{at}}: {{learned}} of {{all}} {{all, plural(one: commune; other: communes)}} {{learned, plural(one: has; other: have)}} learned it, and {{reached}} have connected to it.',
     behind:

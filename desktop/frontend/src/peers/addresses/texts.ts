@@ -9,6 +9,7 @@ export const addressesTexts = defineTexts({
     announce: 'Gửi cho các xã',
     useName: 'Nên dùng tên miền thay cho địa chỉ IP: khi chuyển máy chủ, chỉ cần sửa DNS.',
     unset: 'Chưa ai đặt địa chỉ này. Hãy thử xem từ bên ngoài có kết nối được không.',
+    thinPort: 'Không bắt buộc: mở cổng UDP {{port}} để các xã có đường truyền chậm đồng bộ nhanh hơn.',
     since: 'Thông báo lúc {{at}}: {{learned}}/{{all}} xã đã biết, {{reached}} xã đã kết nối được.',
     behind:
       'Hãy giữ địa chỉ cũ tới khi mọi xã đã biết. Nếu địa chỉ cũ đã ngừng, hãy gửi USB dữ liệu cho xã như thường lệ, hoặc gọi điện nhờ xã nhập địa chỉ mới ở Cài đặt › Kết nối với tỉnh.',
