@@ -201,7 +201,7 @@ func TestProvinceBehindAReverseProxyAnnouncesItsThinLinkApartFromItsAddresses(t 
 		f.Sync(f.hub, f.box)
 		got, status := testkit.Must(AnnouncedThin(f.box, f.hub.ID)), testkit.Must(f.Status())
 		if !slices.Equal(got, thin) || status.ThinPort != port {
-			t.Errorf("%s: the office knows %v, and the port is %d; want %v and %d", when, got, status.ThinPort, thin, port)
+			t.Errorf("%s: got %v and the port %d; want %v and %d", when, got, status.ThinPort, thin, port)
 		}
 		if old := testkit.Must(Announced(f.box, f.hub.ID))[0]; !slices.Equal(old, status.Addresses) {
 			t.Errorf("%s: 1.3.0 would call %v", when, old)

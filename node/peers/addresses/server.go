@@ -48,7 +48,7 @@ type ServerAddresses struct {
 	Addresses   []string         `json:"addresses" nullable:"false" doc:"The first is printed on invitations."`
 	AnnouncedMS int64            `json:"announced_ms" doc:"0 if nobody has set them, so they are only a default."`
 	Named       bool             `json:"named" doc:"One of them is a DNS name, which is recommended."`
-	ThinPort    int              `json:"thin_port,omitempty" doc:"The UDP port that is announced beside an https:// address."`
+	ThinPort    int              `json:"thin_port,omitempty" doc:"The UDP port beside an https:// address."`
 	Communes    []AddressLearner `json:"communes" nullable:"false"`
 }
 

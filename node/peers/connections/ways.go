@@ -247,7 +247,8 @@ func (r *Router) thinWays(server crdt.Device, p datadir.Peer) (ways []Way) {
 		addresses = append(addresses, r.addresses(server, p.Thin)...)
 	}
 	for _, way := range addresses {
-		if !ports.IsWeb(way.Address) && !slices.ContainsFunc(ways, func(w Way) bool { return w.Address == way.Address }) {
+		listed := slices.ContainsFunc(ways, func(w Way) bool { return w.Address == way.Address })
+		if !ports.IsWeb(way.Address) && !listed {
 			way.Kind = Thin
 			ways = append(ways, way)
 		}

@@ -74,7 +74,8 @@ func (o *office) restart() {
 }
 
 func (o *office) carrier(tcp, udp *network) replica.Carrier {
-	return o.router.Carrier(transport.Config{Fast: tcp, Thin: udp, AbortThin: func(ed25519.PublicKey) {}, Now: time.Now})
+	abort := func(ed25519.PublicKey) {}
+	return o.router.Carrier(transport.Config{Fast: tcp, Thin: udp, AbortThin: abort, Now: time.Now})
 }
 
 // network answers at some addresses, and lets calls to any other hang, as a firewall does.
@@ -209,7 +210,9 @@ func TestSlowOfficeCallsTheAnnouncedThinLinkAfterARestartUnlessItHasAProxy(t *te
 		entered, environment *url.URL
 		want                 []string
 	}{
-		"no proxy": {want: []string{"new:8740"}}, "an entered proxy": {entered: proxy}, "HTTPS_PROXY": {environment: proxy},
+		"no proxy":         {want: []string{"new:8740"}},
+		"an entered proxy": {entered: proxy},
+		"HTTPS_PROXY":      {environment: proxy},
 	} {
 		o := newOffice(t)
 		o.announced, o.announcedThin = [][]string{{"https://new"}}, []string{"new:8740"}
@@ -220,7 +223,8 @@ func TestSlowOfficeCallsTheAnnouncedThinLinkAfterARestartUnlessItHasAProxy(t *te
 		synctest.Test(t, func(t *testing.T) {
 			for range 2 {
 				o.restart()
-				check(t, testkit.Must(o.carrier(tcp, udp).Dial(t.Context(), "old:8740", o.server.Claims.PeerKey)).Close())
+				conn := testkit.Must(o.carrier(tcp, udp).Dial(t.Context(), "old:8740", o.server.Claims.PeerKey))
+				check(t, conn.Close())
 			}
 		})
 		first := testkit.Must(o.router.List())[0]

@@ -310,6 +310,19 @@ func TestOutageChangesNoJudgementWheneverItEnds(t *testing.T) {
 	}
 }
 
+func TestGoodLinkEndsOnTCPAfterOneLongOutageUponAnother(t *testing.T) {
+	for outage := 10 * time.Second; outage < 2*time.Minute; outage += time.Second {
+		inOffice(t, conditions{roundTrip: fibre}, func(o *office) {
+			for range 3 {
+				o.downUntil = time.Now().Add(outage)
+				o.connect()
+				o.stay(time.Minute, 0)
+				o.endsOn("after an outage of "+outage.String(), tcp)
+			}
+		})
+	}
+}
+
 func TestNetworkThatBlocksTCPWaitsForItOnce(t *testing.T) {
 	inOffice(t, conditions{roundTrip: fibre, noTCP: true}, func(o *office) {
 		o.connect()
