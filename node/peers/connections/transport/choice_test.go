@@ -8,6 +8,7 @@ import (
 	"net"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -35,12 +36,12 @@ type office struct {
 	chooser *Chooser
 	now     func() time.Time
 	conn    replica.Conn // the present one
+	aborted atomic.Int32
 
 	mu sync.Mutex // guards what follows
 	conditions
 	stored  Memory
 	dialled []string
-	aborted int
 	last    *modelConn // the latest that the province has accepted
 }
 
@@ -65,7 +66,7 @@ func (o *office) restart() {
 	o.chooser = NewChooser(Config{
 		Fast: modelCarrier{o: o, kind: tcp}, Thin: modelCarrier{o: o, kind: udp},
 		ThinAddress: func(ed25519.PublicKey) string { return udp },
-		AbortThin:   func(ed25519.PublicKey) { o.locked(func() { o.aborted++ }) },
+		AbortThin:   func(ed25519.PublicKey) { o.aborted.Add(1) },
 		Recall:      func(ed25519.PublicKey) (m Memory) { o.locked(func() { m = o.stored }); return m },
 		Remember:    func(_ ed25519.PublicKey, m Memory) { o.locked(func() { o.stored = m }) },
 		Now:         o.now, Log: slog.New(slog.DiscardHandler),
@@ -248,8 +249,8 @@ func TestNetworkThatDropsUDPCostsOneShortWaitWhateverTheClockSays(t *testing.T) 
 	for _, leap := range []time.Duration{0, 10 * 365 * 24 * time.Hour, -10 * 365 * 24 * time.Hour} {
 		inOffice(t, conditions{roundTrip: satellite, noUDP: true}, func(o *office) {
 			byTCP := o.connect()
-			if took := o.connect(); took != byTCP+8*time.Second || o.aborted != 1 {
-				t.Errorf("the second call took %s, and %d were aborted", took, o.aborted)
+			if took := o.connect(); took != byTCP+8*time.Second || o.aborted.Load() != 1 {
+				t.Errorf("the second call took %s, and %d were aborted", took, o.aborted.Load())
 			}
 			o.stay(time.Minute, 0)
 			o.want("finding it out", tcp, tcp, udp, tcp, udp)
