@@ -4,7 +4,7 @@ COMMUNES ?= 168
 ROWS ?= 100000
 
 .PHONY: bench budgets bench-sync bench-peers bench-peers-sync bench-members province-year long-list fleet roadmap
-.PHONY: comeback bench-links bench-start bench-households phone
+.PHONY: comeback bench-links bench-start bench-households bench-jobs phone
 
 bench: build ## measure this machine: the Go benchmarks, a save, a figure, a start
 	@go test $(ALL_TIERS) -run '^$$' -bench . -benchmem \
@@ -20,6 +20,11 @@ budgets: build ## measure every budget (or the part ONLY), and rewrite their tab
 	@bash -c '. $(SCRIPTS)/install.sh && installed sqlite3 strace rsync'
 	@go test -tags integration,ondemand -count=1 -vet=off -timeout 0 -v \
 	  -run '^TestBudgets$$/$(ONLY)' ./node/testkit/systemtest -budgets '$(abspath $(STORES))'
+
+JOB_SIZES := 2000,20000
+bench-jobs: build ## time each job of the manual (or those that match ONLY) with SIZES records (2000,20000); SEED repeats a run
+	@go test -tags integration,ondemand -count=1 -vet=off -timeout 0 -v -run '^TestJobs$$' ./node/testkit/systemtest \
+	  -jobs.sizes '$(or $(SIZES),$(JOB_SIZES))' -jobs.only '$(ONLY)' -seed $(if $(filter file,$(origin SEED)),$$(date +%s),$(SEED))
 
 bench-sync: build ## measure a sync on LAN, 2G, satellite and the traces UP and DOWN; needs root and 45 minutes
 	@./bin/vungxa bench sync $(if $(UP),--up $(UP) --down $(DOWN))
@@ -50,9 +55,9 @@ bench-members: build ## what a save costs a province of COMMUNES (168), beside S
 	@bash -c '. $(SCRIPTS)/install.sh && installed etcd:etcd-server && installed sqlite3:sqlite3 && installed strace:strace'
 	@go run ./tools/cmd/benchintake -program bin/vungxa -saves $(SAVES) -backlog $(BACKLOG) -offices $(COMMUNES)
 
-SIZES ?= 100000,1000000
+PROVINCE_SIZES := 100000,1000000
 province-year: build ## fill a province of 168 communes to SIZES records (100000,1000000), and measure it and the centre; DOCS=docs renews the sizing table; needs 8 GB in TMPDIR
-	@go run ./tools/cmd/benchyear -records $(SIZES) -docs "$(DOCS)"
+	@go run ./tools/cmd/benchyear -records $(or $(SIZES),$(PROVINCE_SIZES)) -docs "$(DOCS)"
 
 bench-households: ## import a generated commune of 3,000 households and sync it; needs root
 	@go test -tags integration,ondemand -count=1 -timeout 0 -v -run '^TestImportOfACommune$$' ./node/testkit/systemtest

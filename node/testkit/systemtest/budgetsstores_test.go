@@ -28,11 +28,11 @@ type measuredOffice struct {
 }
 
 // newMeasuredOffice founds an office in a folder, and keeps its key there too.
-func newMeasuredOffice(t *testing.T, folder string) *measuredOffice {
+func newMeasuredOffice(t *testing.T, folder string, protection ...string) *measuredOffice {
 	dir := filepath.Join(folder, "office")
 	told(t, hoasPassword+"\n", "new", "--practice", "--dir", dir, "--commune", "01290", "--officer", "Nông Thị Hoa",
 		"--password-stdin")
-	key := protectByCommand(t, dir, hoasPassword, "--server").Key
+	key := protectByCommand(t, dir, hoasPassword, append(protection, "--server")...).Key
 	testkit.Check(t, os.WriteFile(filepath.Join(folder, "key"), []byte(key), 0o600))
 	return measuredOfficeIn(t, folder)
 }
@@ -81,7 +81,7 @@ func (o *measuredOffice) fill(dossiers int) {
 // the node was ready, without the check of the password, which is slow on purpose.
 func (o *measuredOffice) start(wrapper ...string) time.Duration {
 	words := slices.Concat(wrapper, []string{testkit.Must(program()),
-		"run", "--json", "--dir", o.dir, "--listen", "127.0.0.1:0", "--key-env", budgetKeyVariable})
+		"run", "--json", "--dir", o.dir, "--listen", "127.0.0.1:0", "--key-env", budgetKeyVariable}, o.flags)
 	var ready struct{ URL string }
 	o.process = testkit.Must(start(exec.Command(words[0], words[1:]...), ""))
 	for range time.Tick(time.Millisecond) {
