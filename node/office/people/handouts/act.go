@@ -63,6 +63,7 @@ func (s *Service) Act(ctx context.Context, officer, id string, in HandoutAction)
 		return saved, err
 	}
 	in.Reason, in.Receiver, in.Hamlet = text(typed, "LyDo"), text(typed, "TenNguoiNhan"), text(typed, FieldHamlet)
+	s.keepOpen(id)
 	now, err := s.survey(id)
 	if err != nil {
 		return saved, err

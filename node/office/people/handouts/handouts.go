@@ -29,6 +29,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
+	"github.com/vungxa/vungxa/node/records/views/derived"
 	"github.com/vungxa/vungxa/node/records/views/subset"
 )
 
@@ -57,6 +58,7 @@ type Service struct {
 	Affected func(ctx context.Context, report string) (damages.List, damages.Disaster, error)
 
 	mu      sync.Mutex // guards the caches, and is held from reading a hand-out until a change to it is saved
+	open    entryList
 	numbers memo.Cache[uint64, map[string]string]
 	takings memo.Cache[uint64, map[string][]taking] // by what they name
 }
@@ -140,24 +142,17 @@ func (s *Service) read(id string) (*book, error) {
 	if err != nil || values == nil {
 		return nil, cmp.Or(err, error(route.ErrNoRecord))
 	}
-	c := s.collection(Entries)
-	found, err := s.Unfiltered.Candidates(c, subset.Equal{Field: FieldHandout, Value: id})
-	if err != nil {
+	list := &entryList{handout: id}
+	if s.open.handout == id {
+		list = &s.open
+	}
+	if err := s.update(list); err != nil {
+		list.entries = nil
 		return nil, err
 	}
 	b, byRow := &book{id: id, values: values, rows: map[string]*row{}}, map[string][]*entry{}
-	for _, candidate := range found {
-		held, err := s.Unfiltered.GetHeld(c, candidate)
-		if node.CodeOf(err) == node.NotFound || err == nil && (held.Deleted || held.Values[FieldHandout] != id) {
-			continue
-		}
-		if err != nil {
-			return nil, err
-		}
-		e, err := entryOf(held)
-		if err != nil {
-			return nil, err
-		}
+	for _, key := range derived.InOrder(list.entries) {
+		e := list.entries[key]
 		b.all, byRow[e.row] = append(b.all, e), append(byRow[e.row], e)
 	}
 	for key, entries := range byRow {
@@ -167,6 +162,46 @@ func (s *Service) read(id string) (*book, error) {
 	}
 	b.own = byRow[""]
 	return b, nil
+}
+
+// entryList has a hand-out's entries as of one revision. They are shared, and must not be changed.
+type entryList struct {
+	handout  string
+	revision uint64
+	entries  map[crdt.RecordID]*entry // nil until they are read
+}
+
+// keepOpen keeps the entries of the hand-out that officers work on, so that a tick doesn't have them all read again.
+func (s *Service) keepOpen(id string) {
+	if s.open.handout != id {
+		s.open = entryList{handout: id}
+	}
+}
+
+// update reads the entries that have changed, and at first all of them.
+func (s *Service) update(list *entryList) (err error) {
+	c := s.collection(Entries)
+	changed, now, known := s.Unfiltered.ChangedSince(Entries, list.revision)
+	if list.revision = now; list.entries == nil || !known {
+		list.entries = map[crdt.RecordID]*entry{}
+		if changed, err = s.Unfiltered.Candidates(c, subset.Equal{Field: FieldHandout, Value: list.handout}); err != nil {
+			return err
+		}
+	}
+	for _, id := range changed {
+		delete(list.entries, id)
+		held, err := s.Unfiltered.GetHeld(c, id)
+		if node.CodeOf(err) == node.NotFound || err == nil && (held.Deleted || held.Values[FieldHandout] != list.handout) {
+			continue
+		}
+		if err == nil {
+			list.entries[id], err = entryOf(held)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (s *Service) today() string { return s.Now().In(s.Pack().Zone()).Format(time.DateOnly) }

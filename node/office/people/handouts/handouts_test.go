@@ -693,3 +693,20 @@ func BenchmarkTwelveThousandPeople(b *testing.B) {
 		timed("s/hamlet", func() { testkit.Must(s.Act(b.Context(), "Hoa", view.ID, pay)) })
 	}
 }
+
+func TestATickReadsNoMoreInALongerHandout(t *testing.T) {
+	reads := func(homes int) int {
+		m := newOffice(t)
+		var list []string
+		for i := range homes {
+			home, _ := m.home("Đoài", born(fmt.Sprint("Lò Văn ", i), 1950))
+			list = append(list, home)
+		}
+		m.make(gifts, list...)
+		m.view()
+		return m.node.Reads(func() { m.do("pay", "Lò Văn 1"); m.view() })
+	}
+	if few, many := reads(10), reads(40); many > few+few/10 {
+		t.Errorf("a tick takes %d reads, and %d among four times as many rows", few, many)
+	}
+}

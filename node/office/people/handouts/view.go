@@ -100,6 +100,7 @@ type HandoutEntry struct {
 func (s *Service) View(id string) (HandoutView, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.keepOpen(id)
 	v, err := s.survey(id)
 	if err != nil {
 		return HandoutView{}, err
