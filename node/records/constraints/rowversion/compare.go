@@ -56,7 +56,7 @@ func (m *Mark) Edits(row Comparison) (edits map[string]any, concerns []Concern) 
 	c, edits := row.Collection, map[string]any{}
 	for _, f := range row.differing() {
 		given, stored := row.Given[f.Name], row.Stored[f.Name]
-		digests, exported := m.cells[f.ID]
+		digests, exported := m.cellOf(f)
 		if !m.edited(c, f, given) {
 			continue
 		}
@@ -83,14 +83,16 @@ func (m *Mark) Untouched(c *schema.Collection, given map[string]any) bool {
 // edited reports whether a cell was changed, or was filled in a column that has been added.
 func (m *Mark) edited(c *schema.Collection, f *schema.Field, value any) bool {
 	if value == nil {
-		return len(m.cells[f.ID]) > 0
+		digests, _ := m.cellOf(f)
+		return len(digests) > 0
 	}
 	return !m.held(c, f, value)
 }
 
 // held reports whether a value is what an exported cell held, allowing for what reading it back does to it.
 func (m *Mark) held(c *schema.Collection, f *schema.Field, value any) bool {
-	digests, text := m.cells[f.ID], canonical(f, value)
+	digests, _ := m.cellOf(f)
+	text := canonical(f, value)
 	forms := []string{text}
 	if c.Person != nil && (f.Name == c.Person.Phone || f.Name == c.Person.Number) {
 		forms = append(forms, "0"+text, "00"+text, "+"+text) // a spreadsheet took it for a number

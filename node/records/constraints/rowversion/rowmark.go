@@ -16,12 +16,12 @@
 package rowversion
 
 import (
+	"cmp"
 	"crypto/aes"
 	"crypto/cipher"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/binary"
-	"maps"
 	"slices"
 	"strings"
 
@@ -42,13 +42,38 @@ type digest [4]byte
 
 // Mark is what one exported row held.
 type Mark struct {
-	record digest              // of all fields, exported or not
-	cells  map[uint32][]digest // by field id
+	record digest // of all fields, exported or not
+	cells  []cell // in the order of their fields' ids
+}
+
+type cell struct {
+	field   uint32
+	digests []digest
+}
+
+func (m *Mark) find(field uint32) (at int, found bool) {
+	return slices.BinarySearchFunc(m.cells, field, func(c cell, field uint32) int { return cmp.Compare(c.field, field) })
+}
+
+// cellOf returns what a field's cell held, and reports whether it was exported.
+func (m *Mark) cellOf(f *schema.Field) ([]digest, bool) {
+	if at, found := m.find(f.ID); found {
+		return m.cells[at].digests, true
+	}
+	return nil, false
+}
+
+func (m *Mark) set(field uint32, digests []digest) {
+	if at, found := m.find(field); found {
+		m.cells[at].digests = digests
+	} else {
+		m.cells = slices.Insert(m.cells, at, cell{field, digests})
+	}
 }
 
 // New begins the mark of a record.
 func New(c *schema.Collection, values map[string]any) *Mark {
-	return &Mark{record: recordDigest(c, values), cells: map[uint32][]digest{}}
+	return &Mark{record: recordDigest(c, values), cells: make([]cell, 0, len(c.Fields))}
 }
 
 // Add notes an exported cell. A code's label is noted too, since it may have been renamed before the file returns.
@@ -60,15 +85,15 @@ func (m *Mark) Add(f *schema.Field, value any, label string) {
 	if value != nil && f.List != "" && label != value {
 		digests = append(digests, digestOf(canonical(f, label)))
 	}
-	m.cells[f.ID] = digests
+	m.set(f.ID, digests)
 }
 
 // Seal returns the text of the mark's cell. It differs for each version of a record.
 func (m *Mark) Seal(id crdt.RecordID, origin crdt.LogID, version string) (string, error) {
-	plain := slices.Clone(m.record[:])
-	for _, field := range slices.Sorted(maps.Keys(m.cells)) {
-		plain = binary.AppendUvarint(plain, uint64(field)*4+uint64(len(m.cells[field])))
-		for _, d := range m.cells[field] {
+	plain := append(make([]byte, 0, 4*(1+len(m.cells))), m.record[:]...) // Most cells are empty.
+	for _, c := range m.cells {
+		plain = binary.AppendUvarint(plain, uint64(c.field)*4+uint64(len(c.digests)))
+		for _, d := range c.digests {
 			plain = append(plain, d[:]...)
 		}
 	}
@@ -117,7 +142,7 @@ func decode(plain []byte) *Mark {
 	if len(plain) < size {
 		return nil
 	}
-	m := &Mark{record: digest(plain), cells: map[uint32][]digest{}}
+	m := &Mark{record: digest(plain)}
 	for plain = plain[size:]; len(plain) > 0; {
 		head, n := binary.Uvarint(plain)
 		end := n + int(head%4)*size
@@ -128,7 +153,8 @@ func decode(plain []byte) *Mark {
 		for d := range slices.Chunk(plain[n:end], size) {
 			digests = append(digests, digest(d))
 		}
-		m.cells[uint32(head/4)], plain = digests, plain[end:]
+		m.set(uint32(head/4), digests)
+		plain = plain[end:]
 	}
 	return m
 }

@@ -75,3 +75,21 @@ func TestDamagedMarkDoesNotOpen(t *testing.T) {
 		}
 	}
 }
+
+func TestEmptyCellsAddNoAllocationsToAMark(t *testing.T) {
+	row := dossier(t, map[string]any{}, nil)
+	allocations := func(columns int) float64 {
+		return testing.AllocsPerRun(5, func() {
+			m := New(row.Collection, row.Stored)
+			for _, f := range row.Collection.Fields[:columns] {
+				m.Add(f, nil, "")
+			}
+			if _, err := m.Seal(crdt.RecordID{3}, origin, "v1"); err != nil {
+				t.Fatal(err)
+			}
+		})
+	}
+	if few, many := allocations(15), allocations(150); many > few+1 {
+		t.Errorf("a mark of 15 cells takes %v allocations, and one of 150 takes %v", few, many)
+	}
+}
