@@ -113,12 +113,16 @@ func (b *batch) log(id crdt.LogID) (*store.Log, error) {
 	return &l, nil
 }
 
-// record loads a record into the batch for changing, or creates an empty one named ref if none is stored.
-func (b *batch) record(scope crdt.Scope, collection string, ref crdt.Ref) (*touched, error) {
+func (b *batch) idOf(ref crdt.Ref) crdt.RecordID {
 	if ref != b.lastRef || b.lastID == (crdt.RecordID{}) {
 		b.lastRef, b.lastID = ref, ref.ID()
 	}
-	name := ledger.RecordName{Collection: collection, ID: b.lastID}
+	return b.lastID
+}
+
+// record loads a record into the batch for changing, or creates an empty one named ref if none is stored.
+func (b *batch) record(scope crdt.Scope, collection string, ref crdt.Ref) (*touched, error) {
+	name := ledger.RecordName{Collection: collection, ID: b.idOf(ref)}
 	if t := b.lookup[name]; t != nil {
 		return t, nil
 	}
@@ -236,7 +240,7 @@ func (b *batch) take(entry *crdt.Entry, only *ledger.RecordName) error {
 func (b *batch) merge(entry *crdt.Entry, only *ledger.RecordName) error {
 	for i := range entry.Ops {
 		op := &entry.Ops[i]
-		if only != nil && *only != ledger.RecordOf(op) {
+		if only != nil && (only.Collection != op.Collection || only.ID != b.idOf(op.Record)) {
 			continue
 		}
 		t, err := b.record(entry.Log.Scope, op.Collection, op.Record)

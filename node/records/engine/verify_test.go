@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"slices"
 	"testing"
@@ -86,6 +87,26 @@ func TestVerifyFindsEveryFault(t *testing.T) {
 		}},
 		{"a word is gone", []FindingKind{RowMissing}, func(a at) error { return a.tx.PutIndexItem("bits/cases\x00tdang\x00\x00\x00\x00\x00", nil) }},
 		{"a word too many", []FindingKind{RowExtra}, func(a at) error { return a.tx.PutIndexItem("bits/cases\x00txyz\x00\x00\x00\x00\x00", []byte{0, 1}) }},
+		{"a row of no record", []FindingKind{RowExtra}, func(a at) error {
+			return a.tx.PutRow(slices.Concat(a.row[:len(a.row)-len(a.id)], make([]byte, len(a.id))))
+		}},
+		{"a row has gone to a record with the same sum", []FindingKind{RowExtra, RowMissing}, func(a at) error {
+			moved := bytes.Clone(a.row)
+			moved[len(moved)-len(a.id)] ^= 1
+			return errors.Join(a.tx.DeleteRow(a.row), a.tx.PutRow(moved))
+		}},
+		{"a word has gone to another record", []FindingKind{RowExtra, RowMissing}, func(a at) error {
+			return a.tx.PutIndexItem("bits/cases\x00tsinh\x00\x00\x00\x00\x00", []byte{0, 2})
+		}},
+		{"a record's slot is gone", []FindingKind{RowMissing}, func(a at) error {
+			return a.tx.PutIndexItem("slot/cases\x00"+string(a.id[:]), nil)
+		}},
+		{"a record has another's slot", []FindingKind{RowMissing}, func(a at) error {
+			return a.tx.PutIndexItem("slot/cases\x00"+string(a.id[:]), []byte{0, 0, 0, 1})
+		}},
+		{"the slots' ids are gone", []FindingKind{RowExtra, RowMissing}, func(a at) error {
+			return a.tx.PutIndexItem("ids/cases\x00\x00\x00\x00\x00", nil)
+		}},
 		{"a wrong count", []FindingKind{CountWrong}, func(a at) error { return a.tx.PutIndexItem("count/cases", []byte{7}) }},
 		{"an entry is gone", []FindingKind{EntryMissing}, func(a at) error {
 			return a.tx.Delete(seqKey('e', a.log.Number(), 3))

@@ -120,11 +120,7 @@ func (c *chain) entry(seq uint64, stored store.Stored) (bool, error) {
 	if err := c.seal(seq); err != nil {
 		return false, err
 	}
-	named, err := ledger.Read(c.tx, c.l, seq)
-	if err != nil {
-		return false, err
-	}
-	return true, c.writes(named)
+	return true, c.writes(entry)
 }
 
 // follows reports whether an entry continues the chain and matches its stored metadata, and advances to it.

@@ -2,8 +2,10 @@ package verify
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
+	"unique"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -12,18 +14,84 @@ import (
 	"github.com/vungxa/vungxa/node/storage/store"
 )
 
-// records compares every record with its entries, and looks for its index rows.
+// An import's entry writes many records, whose ids lie far apart. So records are sorted by their first entries, a
+// portion at a time, and the entries that were last decoded are kept.
+const (
+	portionRecords = 1 << 18 // 12 MiB
+	keptEntries    = 32
+)
+
+// entryKey names an entry by its log's number in this store.
+type entryKey struct {
+	log uint32
+	seq uint64
+}
+
+type queuedRecord struct {
+	ledger.RecordName
+	first entryKey
+}
+
+type decodedEntry struct {
+	*crdt.Entry
+	records []ledger.RecordName
+}
+
+// records compares every record with its entries, and notes its index rows.
 func (v *verifier) records() error {
-	return v.tx.Places(nil, func(place []byte) (bool, error) {
+	var portion []queuedRecord
+	err := v.tx.Places(nil, func(place []byte) (bool, error) {
 		id, err := store.IDOf(place)
 		if err != nil {
 			return false, err
 		}
-		if err := v.ctx.Err(); err != nil {
+		collection := unique.Make(store.CollectionOf(place)).Value()
+		r := queuedRecord{RecordName: ledger.RecordName{Collection: collection, ID: id}}
+		err = v.tx.History(id, func(l store.Log, seq uint64) (bool, error) {
+			r.first = entryKey{l.Number(), seq}
+			return false, nil
+		})
+		if err != nil && node.CodeOf(err) != node.Damaged { // A damaged history only has no place in the order.
 			return false, err
 		}
-		return true, v.record(ledger.RecordName{Collection: store.CollectionOf(place), ID: id})
+		if portion = append(portion, r); len(portion) < portionRecords {
+			return true, v.ctx.Err()
+		}
+		err, portion = v.portion(portion), portion[:0]
+		return true, err
 	})
+	return cmp.Or(v.portion(portion), err) // What came before a damaged key is still compared.
+}
+
+func (v *verifier) portion(records []queuedRecord) error {
+	slices.SortStableFunc(records, func(a, b queuedRecord) int {
+		return cmp.Or(cmp.Compare(a.first.log, b.first.log), cmp.Compare(a.first.seq, b.first.seq))
+	})
+	for _, r := range records {
+		if err := v.ctx.Err(); err != nil {
+			return err
+		}
+		if err := v.record(r.RecordName); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// decoded returns a stored entry, which the caller must not change.
+func (v *verifier) decoded(l store.Log, seq uint64) (decodedEntry, error) {
+	key := entryKey{l.Number(), seq}
+	if _, kept := v.entries[key]; !kept {
+		entry, err := ledger.Read(v.tx, l, seq)
+		if err != nil {
+			return decodedEntry{}, err
+		}
+		if len(v.entries) == keptEntries {
+			clear(v.entries)
+		}
+		v.entries[key] = decodedEntry{entry, ledger.RecordsOf(entry)}
+	}
+	return v.entries[key], nil
 }
 
 func (v *verifier) record(name ledger.RecordName) error {
@@ -106,12 +174,12 @@ func (v *verifier) merged(name ledger.RecordName, r *crdt.Record) (*crdt.Record,
 	}
 	merge := v.Merger(v.tx, fresh)
 	err := v.tx.History(name.ID, func(l store.Log, seq uint64) (bool, error) {
-		entry, err := ledger.Read(v.tx, l, seq)
+		entry, err := v.decoded(l, seq)
 		if err != nil {
 			return false, err
 		}
-		written = written || slices.Contains(ledger.RecordsOf(entry), name)
-		return true, merge(entry)
+		written = written || slices.Contains(entry.records, name)
+		return true, merge(entry.Entry)
 	})
 	if err != nil || !written {
 		return nil, err

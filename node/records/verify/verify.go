@@ -29,13 +29,12 @@ type Source struct {
 // records against the merge of their entries; and history rows, index rows and counts against the records. For a
 // healthy store it reports nothing. It returns an error only if it can't continue.
 //
-// It reads one snapshot while saves continue, so superseded data stays on disk until it ends. It keeps one record's
-// entries and a count for each collection in memory. It reads the logs once in order, with one lookup for each record
-// that an entry writes and one for each index row of a record. If counts disagree, it also reads the rows concerned,
-// with a lookup for each.
+// It reads one snapshot while saves continue, so superseded data stays on disk until it ends. Its memory holds a
+// portion of the records' names, a few entries, and the index's 16 bytes for each record. It reads the logs and the
+// index in order, with a few lookups for each record. It looks up single rows only where a count or a sum disagrees.
 func Run(ctx context.Context, of Source, report func(Finding)) error {
 	err := of.Store.View(func(tx *store.Tx) error {
-		v := &verifier{Source: of, ctx: ctx, tx: tx, report: report}
+		v := &verifier{Source: of, ctx: ctx, tx: tx, report: report, entries: map[entryKey]decodedEntry{}}
 		g, err := tx.Generations()
 		if err != nil {
 			return err
@@ -69,7 +68,8 @@ type verifier struct {
 	dropped bool // compaction has taken entries of some log away
 
 	index   *search.Check
-	written uint64 // (entry, record) pairs whose history row is there
+	entries map[entryKey]decodedEntry // the last few that records were compared with
+	written uint64                    // (entry, record) pairs whose history row is there
 }
 
 func (v *verifier) generations(g store.Generations) error {

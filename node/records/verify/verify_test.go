@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -87,4 +88,31 @@ func TestACancelledRunReturnsAnErrorRatherThanNoFindings(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	testkit.Equal(t, "cancelled", errors.Is(s.Verify(ctx, func(verify.Finding) {}), context.Canceled), true)
+}
+
+func TestAnImportsEntriesAndRowsAreNotLookedUpForEachRecord(t *testing.T) {
+	t.Parallel()
+	s := stored{Node: testkit.NewWorld(t).Box("00001")}
+	const entries = 40 // more than are kept
+	for entry := range entries {
+		var rows []engine.Row
+		for i := range crdt.MaxRecords {
+			values := map[string]any{"ChuHoSo": "Nông Văn Mẫu", "MaTTHC": "1.001193"}
+			rows = append(rows, engine.Row{Key: fmt.Sprint(entry, " ", i), Values: values})
+		}
+		testkit.Must(s.Upsert(t.Context(), "Lan", "dossiers", rows, false))
+	}
+	var stored, read struct{ items, bytes atomic.Int64 }
+	s.Store.OnRead(func(n int) { stored.items.Add(1); stored.bytes.Add(int64(n)) })
+	testkit.Check(t, s.Store.View(func(tx *store.Tx) error {
+		return tx.Scan(store.Scan{Values: true}, func(_, _ []byte) (bool, error) { return true, nil })
+	}))
+	s.Store.OnRead(func(n int) { read.items.Add(1); read.bytes.Add(int64(n)) })
+	if all := s.findings(t); all != nil {
+		t.Fatal(all)
+	}
+	if read.items.Load() > 2*stored.items.Load() || read.bytes.Load() > 2*stored.bytes.Load() {
+		t.Errorf("it read %d items with %d bytes; want at most twice the store's %d with %d",
+			read.items.Load(), read.bytes.Load(), stored.items.Load(), stored.bytes.Load())
+	}
 }

@@ -3,8 +3,10 @@ package search
 import (
 	"bytes"
 	"context"
+	"encoding/binary"
 	"fmt"
-	"maps"
+	"hash/maphash"
+	"math"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -24,17 +26,24 @@ const (
 	Unreadable Fault = "unreadable"  // a row that isn't as it was written
 )
 
-// Check compares the index that is read with the records: first each record (Record), then
-// what is left over (Rest).
+// Check compares the index that is read with the records: first each record (Record), then the index (Rest).
+//
+// Looking up each row would cost more than writing it did. So the check adds up a hash of each row that a record should
+// have, subtracts that of each row that is there, and looks up only the records of a sum that doesn't come to 0. The
+// hash has a random seed, so faults cancel each other once in 2^64 checks.
 type Check struct {
 	index  *Index
 	tx     *store.Tx
 	report func(fault Fault, place string)
-	made   *parts            // what the index is of; nil: there is none
-	rows   map[string]uint64 // that are there and should be, by collection
+	made   *parts // what the index is of; nil: there is none
+	seed   maphash.Seed
+	sums   []uint64          // by the last two bytes of a record's id
 	shown  map[string]int    // how many visible records were seen, by collection
 	pages  map[string][]byte // of ids, as far as they were read
 }
+
+// noSlot stands for the slot of a row that isn't packed.
+const noSlot = math.MaxUint32
 
 // Check starts a consistency check of the index, which calls report with each fault.
 func (x *Index) Check(tx *store.Tx, report func(fault Fault, place string)) (*Check, error) {
@@ -43,61 +52,79 @@ func (x *Index) Check(tx *store.Tx, report func(fault Fault, place string)) (*Ch
 		return nil, err
 	}
 	made, err := x.madeOf(tx, g.Index)
-	return &Check{index: x, tx: tx, report: report, made: made, rows: map[string]uint64{}, shown: map[string]int{}, pages: map[string][]byte{}}, err
+	return &Check{
+		index: x, tx: tx, report: report, made: made, seed: maphash.MakeSeed(), sums: make([]uint64, 1<<16),
+		shown: map[string]int{}, pages: map[string][]byte{},
+	}, err
 }
 
-// Record looks for the index rows that a record should have.
+// Record notes the index rows that a record should have. Records may come in any order.
 func (k *Check) Record(r *views.Record) error {
 	if k.made == nil || r.Collection == nil {
 		return nil
 	}
-	collection := r.Collection.ID
-	k.shown[collection] += shown(r)
-	missing := false
-	for _, row := range k.made.shared(k.index.today, k.index.rowsOf(r)) {
-		has, err := k.has(Hit{collection, r.ID}, row)
-		if err != nil && node.CodeOf(err) != node.Damaged {
-			return err
-		}
-		if has {
-			k.rows[collection]++
-		}
-		missing = missing || !has
+	k.shown[r.Collection.ID] += shown(r)
+	slot, has, err := readNumber(k.tx, slotName(Hit{r.Collection.ID, r.ID}))
+	if err != nil && node.CodeOf(err) != node.Damaged {
+		return err
 	}
-	if missing {
-		k.report(RowMissing, fmt.Sprintf("%s %v", collection, r.ID))
+	for _, row := range k.rowsOf(r) {
+		if !isPacked(row) {
+			*k.sumOf(row) += k.hash(row, noSlot)
+		} else if has {
+			*k.sumOf(row) += k.hash(row, slot)
+		} else {
+			*k.sumOf(row)++ // No stored row makes up for it.
+		}
 	}
 	return nil
 }
 
-// Rest finishes the check by looking for extra rows and wrong counts. It examines a collection's rows only if their
-// number is wrong.
+func (k *Check) rowsOf(r *views.Record) [][]byte {
+	return k.made.shared(k.index.today, k.index.rowsOf(r))
+}
+
+// sumOf returns the sum of the record with whose id a row or a place ends.
+func (k *Check) sumOf(key []byte) *uint64 {
+	if len(key) < idBytes {
+		return &k.sums[0]
+	}
+	return &k.sums[binary.BigEndian.Uint16(key[len(key)-2:])]
+}
+
+func (k *Check) hash(row []byte, slot uint32) uint64 {
+	return maphash.Comparable(k.seed, [2]uint64{maphash.Bytes(k.seed, row), uint64(slot)})
+}
+
+// Rest finishes the check, and reports the missing rows, the extra rows and the wrong counts.
 func (k *Check) Rest(ctx context.Context) error {
 	if k.made == nil {
 		return nil
 	}
-	there := map[string]uint64{}
-	err := k.eachRow(ctx, func(row []byte) error {
-		there[store.CollectionOf(row)]++
+	scanErr := k.eachRow(ctx, func(row []byte, slot uint32) error {
+		*k.sumOf(row) -= k.hash(row, slot)
 		return nil
 	})
-	if err != nil {
-		return err
-	}
-	for _, collection := range slices.Sorted(maps.Keys(there)) {
-		if there[collection] == k.rows[collection] {
-			continue
+	differs := slices.ContainsFunc(k.sums, func(sum uint64) bool { return sum != 0 })
+	if differs { // If damage has stopped the scan, the lookups still tell which records it affects.
+		if err := k.missingRows(ctx); err != nil {
+			return err
 		}
-		if err := k.extraRows(ctx, collection); err != nil {
+	}
+	if scanErr != nil {
+		return scanErr
+	}
+	if differs {
+		if err := k.extraRows(ctx); err != nil {
 			return err
 		}
 	}
 	return k.counts()
 }
 
-// eachRow calls f with every row of a part that the index and today's pack have
-// alike. The others are removed with their generation.
-func (k *Check) eachRow(ctx context.Context, f func(row []byte) error) error {
+// eachRow calls f with every row of a part that the index and today's pack have alike, and with its slot. The others
+// are removed with their generation. The row is f's only until it returns.
+func (k *Check) eachRow(ctx context.Context, f func(row []byte, slot uint32) error) error {
 	unreadable := func([]byte) bool {
 		k.report(Unreadable, "index")
 		return true
@@ -106,7 +133,7 @@ func (k *Check) eachRow(ctx context.Context, f func(row []byte) error) error {
 		if store.IsItem(row) || !k.made.has(k.index.today, row) {
 			return true, ctx.Err()
 		}
-		return true, f(row)
+		return true, f(row, noSlot)
 	})
 	if err != nil {
 		return err
@@ -118,22 +145,47 @@ func (k *Check) eachRow(ctx context.Context, f func(row []byte) error) error {
 }
 
 // eachPacked calls f with every index row that is stored as a bit in a bitmap, as eachRow does for the others.
-func (k *Check) eachPacked(ctx context.Context, f func(row []byte) error) error {
+func (k *Check) eachPacked(ctx context.Context, f func(row []byte, slot uint32) error) error {
 	return eachBlock(k.tx, nil, func(term []byte, first uint32, stored []byte) error {
 		m := make(bitmap, blockSlots/8)
 		if err := m.add(0, stored); err != nil || !k.made.has(k.index.today, term) {
 			return err
 		}
+		collection, row := store.CollectionOf(term), slices.Concat(term, make([]byte, idBytes))
 		for slot := range m.slots() {
-			id, err := k.idAt(store.CollectionOf(term), first+slot)
+			id, err := k.idAt(collection, first+slot)
 			if err != nil {
 				return err
 			}
-			if err := f(slices.Concat(term, id[:])); err != nil {
+			if err := f(append(termOf(row), id[:]...), first+slot); err != nil {
 				return err
 			}
 		}
 		return ctx.Err()
+	})
+}
+
+// missingRows looks up the rows of the records whose sums differ.
+func (k *Check) missingRows(ctx context.Context) error {
+	return k.tx.Places(nil, func(place []byte) (bool, error) {
+		if err := ctx.Err(); err != nil || *k.sumOf(place) == 0 {
+			return true, err
+		}
+		r, err := k.index.readAt(k.tx, place)
+		if err != nil {
+			return false, err
+		}
+		for _, row := range k.rowsOf(r) {
+			has, err := k.has(Hit{r.Collection.ID, r.ID}, row)
+			if err != nil && node.CodeOf(err) != node.Damaged {
+				return false, err
+			}
+			if !has {
+				k.report(RowMissing, fmt.Sprintf("%s %v", r.Collection.ID, r.ID))
+				break
+			}
+		}
+		return true, nil
 	})
 }
 
@@ -161,11 +213,13 @@ func (k *Check) idAt(collection string, slot uint32) (id crdt.RecordID, err erro
 	return idIn(k.pages[name], slot), err
 }
 
-func (k *Check) extraRows(ctx context.Context, collection string) error {
-	return k.eachRow(ctx, func(row []byte) error {
-		if store.CollectionOf(row) != collection {
+// extraRows compares the rows whose sums differ with their records.
+func (k *Check) extraRows(ctx context.Context) error {
+	return k.eachRow(ctx, func(row []byte, _ uint32) error {
+		if *k.sumOf(row) == 0 {
 			return nil
 		}
+		collection := store.CollectionOf(row)
 		id, err := store.IDOf(row)
 		if err != nil {
 			return err
@@ -174,7 +228,7 @@ func (k *Check) extraRows(ctx context.Context, collection string) error {
 		if err != nil {
 			return err
 		}
-		if !containsKey(k.made.shared(k.index.today, k.index.rowsOf(read)), row) {
+		if !containsKey(k.rowsOf(read), row) {
 			k.report(RowExtra, fmt.Sprintf("index %q of %s %v", string(kindOf(row)), collection, id))
 		}
 		return nil
