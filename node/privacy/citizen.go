@@ -54,7 +54,11 @@ func (s *Service) recordsAbout(ctx context.Context, ref string, sees sight) ([]h
 			"Trang này mở từ hồ sơ hạn chế người xem hoặc không ghi tên. Hãy tìm hồ sơ khác của người này.",
 			"this page was opened from a record that is restricted or names nobody; look for another record of hers")
 	}
-	hits, err := s.recordsOf(ctx, anchor.person(her))
+	all, err := s.readDirectory(ctx, namesPeople, func(record) {})
+	if err != nil {
+		return nil, err
+	}
+	hits, err := s.recordsOf(ctx, all, anchor.person(her))
 	for i := range hits {
 		if hits[i].ref() == anchor.ref() {
 			hits[i].match, hits[i].as = matchSame, her
@@ -64,10 +68,10 @@ func (s *Service) recordsAbout(ctx context.Context, ref string, sees sight) ([]h
 		hits, err = s.withDocuments(ctx, anchor.person(her), hits)
 	}
 	if err == nil {
-		hits, err = s.withMerged(ctx, hits, matchSame)
+		hits, err = s.withMerged(ctx, all, hits, matchSame)
 	}
 	if err == nil {
-		hits, err = s.withHouseholds(ctx, anchor.person(her), hits)
+		hits, err = s.withHouseholds(ctx, all, anchor.person(her), hits)
 	}
 	for i, h := range hits {
 		if h.isStatement() && !sees(h.record) { // Its words might tell of a complaint.

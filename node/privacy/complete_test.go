@@ -71,7 +71,8 @@ func TestARequestOffersEveryRegistersRecordThatNamesHer(t *testing.T) {
 			her := record{c: &schema.Collection{}}
 			her.Values = map[string]any{"name": name}
 			p := her.person(schema.PersonFields{Name: "name"})
-			for _, h := range testkit.Must(o.withDocuments(t.Context(), p, testkit.Must(o.recordsOf(t.Context(), p)))) {
+			hits := testkit.Must(o.recordsOf(t.Context(), o.directory(), p))
+			for _, h := range testkit.Must(o.withDocuments(t.Context(), p, hits)) {
 				delete(want, h.ref())
 			}
 			for ref, fields := range want {

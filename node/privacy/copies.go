@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
 	"github.com/vungxa/vungxa/node/records/schema"
+	"github.com/vungxa/vungxa/node/records/views/subset"
 )
 
 // This file finds an erased dossier's copy, which a machine that didn't know the dossier took from the portal's list.
@@ -18,33 +19,49 @@ import (
 // two has no portal code. Only the name ties them, so this is the last moment at which they can be found.
 func (s *Service) possibleCopies(ctx context.Context, planned []record) (copies []RefusedRecord, err error) {
 	key := naturalkey.Key{Kind: naturalkey.Listed}
-	byValue := map[string]map[string][]record{} // by collection first
-	for _, r := range planned {
-		if !naturalkey.HasLists(r.c) || r.restricted() {
+	for _, c := range s.registers() {
+		byValue := map[string][]record{}
+		subsets := []subset.Subset{subset.Deleted{}} // They still hold their data.
+		for _, r := range planned {
+			if r.c.ID != c.ID || !naturalkey.HasLists(c) || r.restricted() {
+				continue
+			}
+			if value := key.Value(c, r.Values); value != "" {
+				byValue[value] = append(byValue[value], r)
+				from, to := naturalkey.DossierOf(c, r.Values).CopiesReceived()
+				near := subset.Dated{Field: c.KPI.Received, FromMS: from.UnixMilli(), ToMS: to.UnixMilli()}
+				subsets = append(subsets, near)
+			}
+		}
+		if len(byValue) == 0 {
 			continue
 		}
-		if value := key.Value(r.c, r.Values); value != "" {
-			if byValue[r.c.ID] == nil {
-				byValue[r.c.ID] = map[string][]record{}
+		ids, err := s.cfg.Unfiltered.Candidates(c, append(subsets, subset.Equal{Field: c.KPI.Received})...)
+		if err != nil {
+			return nil, err
+		}
+		err = s.eachOf(ctx, c, ids, func(r record) {
+			alike := byValue[key.Value(c, r.Values)]
+			i := slices.IndexFunc(alike, func(other record) bool { return key.Matches(r.c, r.Values, other.Values) })
+			if i < 0 || r.restricted() {
+				return
 			}
-			byValue[r.c.ID][value] = append(byValue[r.c.ID][value], r)
+			copies = append(copies, RefusedRecord{s.summary(r), mayBeCopyOf(alike[i])})
+		})
+		if err != nil {
+			return nil, err
 		}
 	}
-	hasPlanned := func(c *schema.Collection) bool { return byValue[c.ID] != nil }
-	err = s.each(ctx, s.cfg.OfficeScope, hasPlanned, func(r record) {
-		alike := byValue[r.c.ID][key.Value(r.c, r.Values)]
-		i := slices.IndexFunc(alike, func(other record) bool { return key.Matches(r.c, r.Values, other.Values) })
-		if i < 0 || r.restricted() {
-			return
-		}
-		copies = append(copies, RefusedRecord{s.summary(r), node.Textf(
-			"Có thể trùng với hồ sơ %s: cùng họ tên, cùng thủ tục, ngày tiếp nhận gần nhau. "+
-				"Hãy nhờ cán bộ đối chiếu trước. Nếu đúng là một người, hãy tìm theo số hồ sơ này và xóa nốt.",
-			"It may be a copy of dossier %s: the same name and procedure at about the same time. "+
-				"Have an officer compare them first. If it is the same person's, search for its number and erase it too.",
-			alike[i].text(r.c.CodeField))})
-	})
-	return copies, err
+	return copies, nil
+}
+
+func mayBeCopyOf(r record) node.Text {
+	return node.Textf(
+		"Có thể trùng với hồ sơ %s: cùng họ tên, cùng thủ tục, ngày tiếp nhận gần nhau. "+
+			"Hãy nhờ cán bộ đối chiếu trước. Nếu đúng là một người, hãy tìm theo số hồ sơ này và xóa nốt.",
+		"It may be a copy of dossier %s: the same name and procedure at about the same time. "+
+			"Have an officer compare them first. If it is the same person's, search for its number and erase it too.",
+		r.text(r.c.CodeField))
 }
 
 type erasedDossier struct {

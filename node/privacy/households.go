@@ -17,7 +17,7 @@ import (
 
 // withHouseholds makes a head's household, a payment row that an officer has confirmed, and a dossier that was prepared
 // for her, as surely hers as her record among the residents. It drops those that are known to be a namesake's.
-func (s *Service) withHouseholds(ctx context.Context, p person, hits []hit) ([]hit, error) {
+func (s *Service) withHouseholds(ctx context.Context, all *directory, p person, hits []hit) ([]hit, error) {
 	matches := map[households.ID]string{} // of residents and of the households that they head
 	for _, h := range hits {
 		if h.c.ID == households.Residents {
@@ -28,7 +28,7 @@ func (s *Service) withHouseholds(ctx context.Context, p person, hits []hit) ([]h
 		return hits, nil
 	}
 	namesakesHomes := map[households.ID]bool{}
-	err := s.each(ctx, s.cfg.OfficeScope, only(households.Residents), func(r record) {
+	err := all.each(ctx, only(households.Residents), []string{p.name}, func(r record) {
 		resident := households.ResidentOf(r.ID, r.Values)
 		if resident.Relation != households.RelationHead || r.person(r.c.People()[0]).name != p.name {
 			return
@@ -55,7 +55,11 @@ func (s *Service) withHouseholds(ctx context.Context, p person, hits []hit) ([]h
 		followed = append(followed, h)
 	}
 	refersToResident := func(c *schema.Collection) bool { return residentFields[c.ID] != "" }
-	err = s.each(ctx, s.cfg.OfficeScope, refersToResident, func(r record) {
+	var residents []string
+	for id := range matches {
+		residents = append(residents, id.String())
+	}
+	err = all.each(ctx, refersToResident, residents, func(r record) {
 		resident, notAnID := crdt.ParseRecordID(r.text(residentFields[r.c.ID]))
 		if notAnID != nil || matches[resident] == "" || r.restricted() {
 			return

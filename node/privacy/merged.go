@@ -9,7 +9,7 @@ import (
 
 // withMerged adds the records of everybody whom an officer has merged with a person. Her own records are the hits with
 // the given match, and those that are added are at most as surely hers.
-func (s *Service) withMerged(ctx context.Context, hits []hit, hers string) ([]hit, error) {
+func (s *Service) withMerged(ctx context.Context, all *directory, hits []hit, hers string) ([]hit, error) {
 	groups, err := s.cfg.Merges.Groups()
 	if err != nil {
 		return nil, err
@@ -22,7 +22,7 @@ func (s *Service) withMerged(ctx context.Context, hits []hit, hers string) ([]hi
 			return hits, nil
 		}
 		done[member] = true
-		more, err := s.recordsOfMember(ctx, member)
+		more, err := s.recordsOfMember(ctx, all, member)
 		if err != nil {
 			return nil, err
 		}
@@ -54,13 +54,13 @@ func nextMember(
 	return duplicates.Ref{}, false
 }
 
-func (s *Service) recordsOfMember(ctx context.Context, member duplicates.Ref) ([]hit, error) {
+func (s *Service) recordsOfMember(ctx context.Context, all *directory, member duplicates.Ref) ([]hit, error) {
 	r, err := s.get(member.String())
 	if err != nil {
 		return nil, err
 	}
 	fields := r.c.People()[0]
-	hits, err := s.recordsOf(ctx, r.person(fields))
+	hits, err := s.recordsOf(ctx, all, r.person(fields))
 	if err != nil {
 		return nil, err
 	}

@@ -21,9 +21,13 @@ type person struct {
 
 func (r record) person(fields schema.PersonFields) person {
 	return person{
-		name: names.Key(r.text(fields.Name)), number: compact(households.WithoutFiller(r.text(fields.Number))),
+		name: names.Key(r.text(fields.Name)), number: r.identityNumber(fields),
 		phone: compact(r.text(fields.Phone)), born: r.text(fields.Born), written: r.text(fields.Name),
 	}
+}
+
+func (r record) identityNumber(fields schema.PersonFields) string {
+	return compact(households.WithoutFiller(r.text(fields.Number)))
 }
 
 // compact keeps only the letters and digits of a text, folded.
@@ -86,10 +90,9 @@ func surerFirst(a, b hit) int {
 
 // recordsOf returns the records that may be about a person, the surest first. It leaves out restricted records, so
 // that nobody can find out by a search whether someone has complained.
-func (s *Service) recordsOf(ctx context.Context, p person) (hits []hit, err error) {
-	namesPeople := func(c *schema.Collection) bool { return len(c.People()) > 0 }
+func (s *Service) recordsOf(ctx context.Context, all *directory, p person) (hits []hit, err error) {
 	var reusable []record
-	err = s.each(ctx, s.cfg.OfficeScope, namesPeople, func(r record) {
+	err = all.each(ctx, namesPeople, []string{p.name, cmp.Or(p.number, p.name), anyReusable}, func(r record) {
 		var places []hit
 		for i, fields := range r.c.People() {
 			match := p.compare(r.person(fields))
@@ -137,13 +140,13 @@ func (s *Service) Find(ctx context.Context, text string) (found []Candidate, err
 		return nil, err
 	}
 	var people []person
-	err = s.each(ctx, s.cfg.OfficeScope, everyRegister, func(r record) {
+	all, err := s.readDirectory(ctx, everyRegister, func(r record) {
 		if r.hasNumber(text) {
 			found = append(found, s.candidate(hit{record: r, match: matchNumber}))
 		}
 		for _, fields := range r.c.People() {
-			if p := r.person(fields); p.number == wanted && !r.restricted() {
-				people = append(people, p)
+			if r.identityNumber(fields) == wanted && !r.restricted() {
+				people = append(people, r.person(fields))
 			}
 		}
 	})
@@ -168,15 +171,15 @@ func (s *Service) Find(ctx context.Context, text string) (found []Candidate, err
 	if !oneName {
 		p, hers = person{number: wanted}, matchOtherName
 	}
-	hits, err := s.recordsOf(ctx, p)
+	hits, err := s.recordsOf(ctx, all, p)
 	if err == nil {
 		hits, err = s.withDocuments(ctx, p, hits)
 	}
 	if err == nil {
-		hits, err = s.withMerged(ctx, hits, hers)
+		hits, err = s.withMerged(ctx, all, hits, hers)
 	}
 	if err == nil {
-		hits, err = s.withHouseholds(ctx, p, hits)
+		hits, err = s.withHouseholds(ctx, all, p, hits)
 	}
 	for _, h := range hits {
 		if !slices.ContainsFunc(found, func(c Candidate) bool { return c.Ref == h.ref() }) {

@@ -17,7 +17,7 @@ func TestARequestFindsOtherSpellingsAndARowWithoutAHousehold(t *testing.T) {
 
 	her := o.record(resident)
 	matches := map[string]string{}
-	for _, h := range testkit.Must(o.recordsOf(t.Context(), her.person(her.c.People()[0]))) {
+	for _, h := range testkit.Must(o.recordsOf(t.Context(), o.directory(), her.person(her.c.People()[0]))) {
 		matches[h.ref()] = h.match
 	}
 	testkit.Equal(t, "matches", matches,

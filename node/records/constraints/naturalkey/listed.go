@@ -74,6 +74,15 @@ func (d Dossier) MayCopy(reception Dossier) bool {
 	return !d.day.IsZero() && TypedInTime(reception.day, d.day)
 }
 
+// CopiesReceived returns two moments between which any dossier was received that may copy d, or that d may copy. They
+// leave a day on each side for the time zone.
+func (d Dossier) CopiesReceived() (from, to time.Time) {
+	if from = d.day; d.FromList {
+		from = from.Add(-typedWithin)
+	}
+	return from.AddDate(0, 0, -1), from.Add(typedWithin).AddDate(0, 0, 2)
+}
+
 // terms adds to a [Listed] value each quarter in which the list may date the dossier. Finished dossiers keep the key,
 // so a common name would otherwise soon have more of them than an index compares.
 func (d Dossier) terms(value string) []string {
