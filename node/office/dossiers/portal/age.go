@@ -43,12 +43,12 @@ func (p *Plan) isAheadOfDossiers() (isAhead bool) {
 	for _, m := range p.list.shared {
 		latest := func(values map[string]any) int64 {
 			values = maps.Clone(values)
-			for _, field := range p.byHand[m.v.ID] {
+			for _, field := range p.byHand[m.id] {
 				delete(values, field)
 			}
 			return p.list.latestEvent(imports.Row{Key: m.row.Key, Values: values})
 		}
-		switch theirs, ours := latest(m.row.Values), latest(m.v.Values); {
+		switch theirs, ours := latest(m.row.Values), latest(m.stored()); {
 		case p.list.same(&schema.Field{Type: schema.Datetime}, theirs, ours):
 		case theirs < ours:
 			return false

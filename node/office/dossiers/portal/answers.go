@@ -211,7 +211,7 @@ func (p *Plan) rememberRows(ctx context.Context, choices []Choice) (credited []s
 		notes.set(id, keptField.Set(withOrigin(h.Values, nil)))
 	}
 	for _, m := range p.list.shared {
-		p.noteListed(notes, m.row, m.v)
+		p.noteListed(notes, m.row, &engine.View{ID: m.id, Values: m.stored()})
 	}
 	for _, line := range p.Lines {
 		choice, ok := choiceFor(line, choices)

@@ -55,12 +55,13 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 	if err := p.noteSeparate(ctx, rows); err != nil {
 		return 0, updated, err
 	}
-	if rows, err = p.create(ctx, rows, false); err != nil {
-		return len(rows), updated, err
+	created := map[int]bool{}
+	if err := p.create(ctx, rows, false, func(row imports.Row) { created[row.Number] = true }); err != nil {
+		return len(created), updated, err
 	}
 	others, err := p.rememberRows(ctx, choices)
 	if err == nil {
-		err = p.remember(ctx, rows, changed)
+		err = p.remember(ctx, created, changed)
 	}
 	if err == nil {
 		p.systems, err = portallists.Systems(p.by.Store)
@@ -72,7 +73,7 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 	}
 	others = slices.DeleteFunc(others, func(id string) bool { return changed[id] > 0 || !p.wasHeld[id] })
 	p.Followed = p.countUnannounced(slices.Clone(others))
-	return len(rows), updated + len(others), err
+	return len(created), updated + len(others), err
 }
 
 // countUnannounced counts the dossiers that the preview didn't show as merely getting another officer.
@@ -85,13 +86,13 @@ func (p *Plan) countUnannounced(ids []string) int {
 		delete(isCredited, line.Row)
 	}
 	for _, m := range p.list.shared {
-		isAnnounced[m.v.ID.String()] = isCredited[m.row.Number]
+		isAnnounced[m.id.String()] = isCredited[m.row.Number]
 	}
 	return len(slices.DeleteFunc(ids, func(id string) bool { return isAnnounced[id] }))
 }
 
 // remember keeps the officer's answers about the whole list, what it left out, and last how far it reaches.
-func (p *Plan) remember(ctx context.Context, added []imports.Row, changed map[string]int) error {
+func (p *Plan) remember(ctx context.Context, added map[int]bool, changed map[string]int) error {
 	if err := sources.Save(ctx, p.by.Store, p.by.Officer, p.newAnswers()...); err != nil {
 		return err
 	}
@@ -224,10 +225,25 @@ func (p *Plan) chosen(line Line, choices []Choice) (values map[string]any, byHan
 	return values, byHand
 }
 
-// create imports rows as new dossiers, and returns those that were accepted. A dossier's ID follows from its code, so
-// two machines make the same record.
-func (p *Plan) create(ctx context.Context, rows []imports.Row, dry bool) ([]imports.Row, error) {
-	var fit []imports.Row
+// create imports rows as new dossiers, and calls accepted with each that was, with the dossier's values. A dossier's ID
+// follows from its code, so two machines make the same record.
+func (p *Plan) create(ctx context.Context, rows []imports.Row, dry bool, accepted func(imports.Row)) error {
+	onlyNew := func(_, _ map[string]any) error { return &node.Error{Code: node.Conflict, Message: changedMeanwhile} }
+	sink := imports.EngineSink{Dry: dry, Allow: onlyNew, Complete: p.complete}
+	for batch := range slices.Chunk(rows, rowsPerSave) { // The values of all would double the list's memory.
+		done, err := p.upsert(ctx, sink, p.asDossiers(batch))
+		for _, row := range done {
+			accepted(row)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// asDossiers gives rows the values of new dossiers, and rejects those that can't be any.
+func (p *Plan) asDossiers(rows []imports.Row) (fit []imports.Row) {
 	for _, row := range rows {
 		values := p.newValues(row)
 		origin := p.originOfCode(row, p.list.c.FilingOf(values).Code)
@@ -247,8 +263,7 @@ func (p *Plan) create(ctx context.Context, rows []imports.Row, dry bool) ([]impo
 			fit = append(fit, row)
 		}
 	}
-	onlyNew := func(_, _ map[string]any) error { return &node.Error{Code: node.Conflict, Message: changedMeanwhile} }
-	return p.upsert(ctx, imports.EngineSink{Dry: dry, Allow: onlyNew, Complete: p.complete}, fit)
+	return fit
 }
 
 // complete adds missing deadlines, and turns all values but the code into defaults. The engine then takes any two rows

@@ -2,6 +2,8 @@ package portal
 
 import (
 	"context"
+	"maps"
+	"reflect"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -23,7 +25,7 @@ type comparing struct {
 	rows   []imports.Row  // those of them that the reader has accepted
 	units  map[int]string // each row's receiving unit, by its number
 	words  map[int]string // each row's status as it is written, likewise
-	shared []match        // the rows and dossiers that have the same code and person
+	shared []sharedRow    // the rows and dossiers that have the same code and person
 	stored []storedWord
 	report *imports.Report
 
@@ -37,6 +39,47 @@ type comparing struct {
 	meanings     map[string]meaning
 	forget       []string        // see Importer.Forget
 	forgotten    []crdt.RecordID // the dossiers whose answers that takes back
+}
+
+// sharedRow is a row with its dossier. Most rows of a list are such, and most of their values agree. So only the
+// others are kept: near an office's memory limit, the collector's work grows faster than what is held.
+type sharedRow struct {
+	row    imports.Row
+	id     crdt.RecordID
+	others []storedValue
+}
+
+// storedValue is what a dossier has in a field, or nil.
+type storedValue struct {
+	field string
+	value any
+}
+
+func share(row imports.Row, v *engine.View) sharedRow {
+	s := sharedRow{row: row, id: v.ID}
+	for field := range row.Values {
+		if v.Values[field] == nil {
+			s.others = append(s.others, storedValue{field, nil})
+		}
+	}
+	for field, value := range v.Values {
+		if !reflect.DeepEqual(value, row.Values[field]) {
+			s.others = append(s.others, storedValue{field, value})
+		}
+	}
+	return s
+}
+
+// stored returns the dossier's values as the plan has read them.
+func (s sharedRow) stored() map[string]any {
+	values := make(map[string]any, len(s.row.Values)+len(s.others))
+	maps.Copy(values, s.row.Values)
+	for _, other := range s.others {
+		if values[other.field] = other.value; other.value == nil {
+			delete(values, other.field)
+		}
+	}
+	return values
 }
 
 // row returns the row with a number, as far as it could be read.
@@ -69,7 +112,7 @@ func (p *comparing) matchCodes(ctx context.Context) (open []imports.Row, _ error
 				p.add(row, v, ByCode, OtherPerson, p.otherProcedure(row, v.Values))
 				continue
 			}
-			p.shared = append(p.shared, match{row: row, v: v})
+			p.shared = append(p.shared, share(row, v))
 			p.add(row, v, ByCode, "", nil)
 		}
 	}

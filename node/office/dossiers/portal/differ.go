@@ -106,10 +106,12 @@ func (p *comparing) same(f *schema.Field, theirs, ours any) bool {
 	return false
 }
 
+var withoutSeparators = strings.NewReplacer(" ", "", ".", "", "-", "")
+
 // plain normalizes a text or number for comparison. It removes accents, case, punctuation, and the leading zeros that a
 // spreadsheet drops.
 func plain(s string) string {
-	if digits := strings.NewReplacer(" ", "", ".", "", "-", "").Replace(s); digits != "" && strings.Trim(digits, "0123456789") == "" {
+	if digits := withoutSeparators.Replace(s); digits != "" && strings.Trim(digits, "0123456789") == "" {
 		return strings.TrimLeft(digits, "0")
 	}
 	return strings.Join(fold.Words(s), " ")

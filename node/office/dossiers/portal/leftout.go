@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -23,7 +24,7 @@ func (p *comparing) unread() []imports.Row {
 }
 
 // noteLeftOut records which of the commune's rows the reports lack after this import, and which they no longer do.
-func (p *Plan) noteLeftOut(ctx context.Context, added []imports.Row, changed map[string]int) error {
+func (p *Plan) noteLeftOut(ctx context.Context, added map[int]bool, changed map[string]int) error {
 	if err := portallists.NoteSkipped(ctx, p.by.Store, p.by.Officer, p.skips); err != nil {
 		return err
 	}
@@ -121,11 +122,9 @@ func (p *comparing) receipt(row imports.Row) string {
 }
 
 // leftOut returns the numbers of the rows that weren't wholly taken, and of those that have added or changed a dossier.
-func (p *Plan) leftOut(added []imports.Row, changed map[string]int) (isLeft, saved map[int]bool) {
+func (p *Plan) leftOut(added map[int]bool, changed map[string]int) (isLeft, saved map[int]bool) {
 	isLeft, saved = map[int]bool{}, map[int]bool{}
-	for _, row := range added {
-		saved[row.Number] = true
-	}
+	maps.Copy(saved, added)
 	for _, row := range changed {
 		saved[row] = true
 	}

@@ -114,7 +114,8 @@ func (p *Plan) listOfficers() {
 	slices.SortStableFunc(p.Officers, func(a, b OfficerName) int { return b.Rows - a.Rows })
 	p.Officers = p.Officers[:min(len(p.Officers), maxOfficerNames)]
 	for _, m := range p.list.shared {
-		changed := namesOthers(listingsField.Get(m.v.Values), p.listingsAfter(m.row, m.v.Values))
+		stored := m.stored()
+		changed := namesOthers(listingsField.Get(stored), p.listingsAfter(m.row, stored))
 		if text := p.list.holders[m.row.Number]; changed && (text == "" || p.officers[writtenKey(text)].answered) {
 			p.Credited = append(p.Credited, p.list.missing(m.row))
 		}

@@ -186,16 +186,16 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 	if err != nil {
 		return nil, err
 	}
-	if missing, err = p.create(ctx, missing, true); err != nil {
-		return nil, err
-	}
-	for _, row := range missing {
+	err = p.create(ctx, missing, true, func(row imports.Row) {
 		if p.mayBeUnavailable(row) {
 			p.Doubtful = append(p.Doubtful, list.missing(row))
 		} else {
 			p.Missing = append(p.Missing, list.missing(row))
 			p.checkDates(row.Number, nil, row.Values)
 		}
+	})
+	if err != nil {
+		return nil, err
 	}
 	slices.SortStableFunc(p.Faults, func(a, b imports.RowError) int { return a.Row - b.Row })
 	if err := cmp.Or(p.holdSkipped(), p.compareAge(), p.findReach()); err != nil {
