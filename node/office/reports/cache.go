@@ -14,6 +14,12 @@ type result struct {
 	value any
 }
 
+// holds reports whether a result is still right. One that depends on more than its key says so itself.
+func (r result) holds() bool {
+	watched, ok := r.value.(interface{ holds() bool })
+	return !ok || watched.holds()
+}
+
 func cached[T any](c *cache, step, key string, compute func() (T, error)) (T, error) {
 	return cachedAmong(c, 1, step, key, compute)
 }
@@ -22,7 +28,7 @@ func cached[T any](c *cache, step, key string, compute func() (T, error)) (T, er
 func cachedAmong[T any](c *cache, n int, step, key string, compute func() (T, error)) (value T, err error) {
 	stored, _ := c.steps.Load(step)
 	last, _ := stored.([]result)
-	if i := slices.IndexFunc(last, func(r result) bool { return r.key == key }); i == 0 {
+	if i := slices.IndexFunc(last, func(r result) bool { return r.key == key && r.holds() }); i == 0 {
 		return last[0].value.(T), nil
 	} else if i > 0 {
 		value, last = last[i].value.(T), slices.Concat(last[:i], last[i+1:])

@@ -61,11 +61,14 @@ type filling struct {
 }
 
 type counted struct {
+	basis        *basis
 	plan         *sources.Plan
 	found        map[form.Ref]sources.Found
 	recordsBegin string // see Desk.recordsBegin
 	seesPeople   bool
 }
+
+func (c counted) holds() bool { return c.basis.holds() }
 
 func (w *filling) version() string {
 	return downlink.Digest([]byte(w.values.Encode() + w.sent.seen() + w.changed()))
@@ -251,27 +254,37 @@ func (d *Desk) count(ctx context.Context, r *report, f *form.Form, known form.Va
 		return counted{}, err
 	}
 	seesPeople := d.Roll != nil && d.SeesPeople(ctx)
-	key := fmt.Sprint(r.id, d.Engine.Position(), d.Now().Truncate(10*time.Minute).Unix(), rows, begin, seesPeople)
-	return cached(&d.kept, "count", key, func() (c counted, err error) {
+	key := fmt.Sprintf("%q %v", []string{r.id, r.from, r.to, r.template, r.marks, r.ties, begin, rows.Encode()},
+		[]any{r.disaster, seesPeople, d.Now().Truncate(10 * time.Minute).Unix()})
+	c, err := cached(&d.kept, "count", key, func() (c counted, err error) {
+		c.basis = &basis{desk: d, pack: d.Pack(), revisions: map[string]uint64{}}
 		if c.plan, err = d.plan(r, f); err != nil {
 			return c, err
 		}
 		c.plan.CountUnused, c.plan.Unrecorded = r.isPeriodic(), begin > r.to
 		d.useFigures(ctx, c.plan, nil)
+		c.basis.watchHits(c.plan)
 		if c.seesPeople = seesPeople; seesPeople && c.plan.CountsPeople() {
 			defer func() { c.plan.Roll = nil }() // The plan is kept for longer than the roll may be.
-			if c.plan.Roll, err = d.Roll(); err != nil {
+			if c.plan.Roll, err = c.basis.readRoll(); err != nil {
 				return c, err
 			}
 		}
 		if slices.ContainsFunc(f.Inputs(nil), func(in *form.Input) bool { return c.plan.Of(in.Ref) != nil }) {
 			c.recordsBegin = begin
 		}
-		if c.found, err = c.plan.Count(d.Engine, d.period(r, c.plan), d.Office, rows); err != nil {
-			return c, err
+		period := d.period(r, c.plan)
+		if !period.Until.Equal(c.plan.PeriodEnd) {
+			c.basis.fromMS, c.basis.untilMS = period.Until.UnixMilli()-1, math.MaxInt64
 		}
-		return c, d.addFigures(ctx, r, f, c)
+		c.found, err = c.plan.Count(c.basis, period, d.Office, rows)
+		return c, err
 	})
+	if err != nil {
+		return c, err
+	}
+	c.found = maps.Clone(c.found) // The figures are always up to date, so they aren't kept.
+	return c, d.addFigures(ctx, r, f, c)
 }
 
 // useFigures lets a plan read what was paid in some scopes, or with nil in all.

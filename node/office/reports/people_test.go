@@ -45,7 +45,6 @@ func (p peer) live(ages ...int) *weak.Pointer[households.Roll] {
 		*read = weak.Make(roll)
 		return roll, nil
 	}
-	p.node.Create("residents", map[string]any{"HoTen": "An"}) // It has the report counted again.
 	return read
 }
 

@@ -37,6 +37,7 @@ type Engine interface {
 	Figures() *figures.Figures
 	Position() uint64
 	Revision(collection string) uint64
+	ReadingRevision(collection string) uint64
 }
 
 // ScopedRecords reads one commune's records at a province. *engine.Engine implements it.

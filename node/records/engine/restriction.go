@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/base/memo"
 	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -127,6 +128,25 @@ func (x *reader) origins(c *schema.Collection) (all []RecordRef) {
 		}
 	}
 	return all
+}
+
+// ReadingRevision is like [Engine.Revision], but also rises with the collections whose records are read along with this
+// one's, because they can pass on a restriction.
+func (e *Engine) ReadingRevision(collection string) uint64 {
+	names := []string{collection}
+	for i := 0; i < len(names); i++ {
+		c, known := e.cfg.Pack.Collection(names[i])
+		if !known || c.Secret == nil {
+			continue
+		}
+		for _, f := range c.Fields {
+			if f.Link != nil && !slices.Contains(names, f.Link.To) {
+				names = append(names, f.Link.To)
+			}
+		}
+		names = append(names, naturalkey.Decisions)
+	}
+	return memo.Revision(e, names...)
 }
 
 // originsRestriction returns the restriction of another record, also if that was deleted.

@@ -42,6 +42,9 @@ func (c *counter) subsetsOf(of *schema.Collection, sources []*Source) []subset.S
 			case s.date == "", of.KPI == nil && s.shift != "": // No index tells which record was made first.
 				return nil
 			default:
+				if until == c.period.Until.UnixMilli() && !c.PeriodEnd.IsZero() && !c.PeriodEnd.Equal(c.period.Until) {
+					until = math.MaxInt64 // A running period's count is kept until the next record's time comes.
+				}
 				if wanted[subset.Dated{Field: s.date, FromMS: from, ToMS: until}] = true; of.KPI == nil {
 					addOldest(s.date)
 				}
