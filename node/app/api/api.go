@@ -250,6 +250,7 @@ func (s *server) register() {
 	s.registerFiles()
 	s.registerChanges()
 	s.registerEvents()
+	s.registerReads()
 	s.add(s.Routes...)
 	s.registerSpec()
 }

@@ -184,14 +184,18 @@ func (t *stream) pause() bool {
 	return false
 }
 
-// send writes and flushes text, and reports false if the client is gone. Deadlines use the system clock, because they
-// only decide when a dead connection is dropped.
-func (t *stream) send(text string) bool {
-	if err := t.control.SetWriteDeadline(time.Now().Add(eventTimeout)); err != nil {
-		return false
+// send reports false if the client is gone.
+func (t *stream) send(text string) bool { return sendEvents(t.w, text) == nil }
+
+// sendEvents writes and flushes text. Deadlines use the system clock, because they only decide when a dead connection
+// is dropped.
+func sendEvents(w http.ResponseWriter, text string) error {
+	control := http.NewResponseController(w)
+	if err := control.SetWriteDeadline(time.Now().Add(eventTimeout)); err != nil {
+		return err
 	}
-	if _, err := io.WriteString(t.w, text); err != nil {
-		return false
+	if _, err := io.WriteString(w, text); err != nil {
+		return err
 	}
-	return t.control.Flush() == nil
+	return control.Flush()
 }

@@ -43,10 +43,12 @@ func describeRoutes(cfg Config) *huma.OpenAPI {
 	return doc
 }
 
-// describeContent sets the media types of a GET route's answer, if the server writes the OpenAPI document.
+// describeContent sets the media types of a route's answer, if the server writes the OpenAPI document.
 func (s *server) describeContent(op route.Operation, content map[string]*huma.MediaType) {
 	if s.described != nil {
-		s.described.OpenAPI().Paths[prefix+op.Path].Get.Responses["200"].Content = content
+		item := s.described.OpenAPI().Paths[prefix+op.Path]
+		byMethod := map[string]*huma.Operation{http.MethodGet: item.Get, http.MethodPost: item.Post}
+		byMethod[op.Method].Responses["200"].Content = content
 	}
 }
 

@@ -20,7 +20,7 @@ var excuses = map[string]string{
 		find-by-body preview-merger people-by-body figures-poster procedures-by-body
 		recognise-words preview-report resident-search score-form inspect-stick suggest-accents suggest-delays
 		read-paper read-question suggest-sorting word-try probe-way node-doctor visit preview-score-catalogue
-		preview-score read-law search-law search-hamlet-forms schedule-word`,
+		preview-score read-law search-law search-hamlet-forms schedule-word reads`,
 	"The generated test of package reports merges disasters apart, also in opposite directions.": `file-disaster`,
 	"Only a province's server has it, where Raft puts all writes into one order.": `
 		send-province-document withdraw-province-document erase-province-document answer-recovery
