@@ -5,7 +5,7 @@ import { settled } from './layout.mjs'
 const isApi = (url) => url.pathname.startsWith('/api/')
 
 /** These are posted only to keep what is asked out of an address. */
-const reads = /\/(search|find|preview|due|similar|plan|try|activity|law\/drafts)$|\/suggestions\//
+const reads = /\/(reads|search|find|preview|due|similar|plan|try|activity|law\/drafts)$|\/suggestions\//
 
 const buttons = 'main button:enabled:visible:not([aria-pressed], [aria-expanded], [role], th *, figure *)'
 const moreSteps = 'main [data-page-actions] [data-more-steps]'

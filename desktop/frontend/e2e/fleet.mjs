@@ -143,8 +143,7 @@ const scenes = [
         ...answer.offices[n % 120],
         ...(n < 120 ? {} : { code: String(90_000 + n) }),
       }))
-      const body = JSON.stringify({ ...answer, offices })
-      await page.route('**/province/offices', (route) => route.fulfill({ contentType: 'application/json', body }))
+      await as.changeAnswers({ page }, 'province/offices', () => ({ ...answer, offices }))
       await measure(page)
     },
   ],
@@ -170,9 +169,8 @@ async function measure(page) {
 
 await atProvince(['--communes', '120'], async (province, scene) => {
   const { page, base } = province
-  const asked = page.waitForResponse('**/province/offices')
   await as.signInByLink(province)
-  const answer = await (await asked).json()
+  const answer = await as.post(province, 'province/offices', undefined, 'GET')
   await page.getByRole('button', { name: 'Đặt mật khẩu' }).click()
   await page.getByLabel('Mật khẩu mới', { exact: true }).fill(password)
   await page.getByLabel('Nhập lại mật khẩu mới').fill(password)

@@ -11,7 +11,16 @@ export function watchWork() {
     return promise.finally(() => work.delete(promise))
   }
   const { fetch, setTimeout, clearTimeout, Response } = globalThis
-  globalThis.fetch = (...args) => watched(fetch(...args))
+  globalThis.fetch = async (...args) => {
+    const answer = await watched(fetch(...args))
+    // Reads that travel together are answered in a stream. The page itself meets a failure of it.
+    if (answer.url.endsWith('/reads'))
+      answer
+        .clone()
+        .text()
+        .catch(() => undefined)
+    return answer
+  }
   for (const name of ['json', 'text', 'blob', 'arrayBuffer']) {
     const read = Response.prototype[name]
     Response.prototype[name] = function () {

@@ -161,16 +161,28 @@ export async function setLineTo(office, role, action) {
   await office.page.locator(`main [data-role="${role}"] [data-action="${action}"]`).waitFor({ state: 'detached' })
 }
 
+/** Changes what the page gets for a path, whether it asks alone or with other reads. Returns how to end that. */
+export async function changeAnswers({ page }, path, change) {
+  const requests = new RegExp(`/api/v0/(${path}|reads)$`)
+  const changed = (json) => JSON.stringify(change(JSON.parse(json)))
+  await page.route(requests, async (route) => {
+    const index = route
+      .request()
+      .postDataJSON()
+      ?.reads.findIndex((read) => read.path === `/api/v0/${path}`)
+    if (index === -1) return route.continue()
+    const response = await route.fetch()
+    const answer = index === undefined ? /^.+/ : new RegExp(`(?<=event: ${index} 200\ndata: ).+`)
+    await route.fulfill({ response, body: (await response.text()).replace(answer, changed) })
+  })
+  return () => page.unroute(requests)
+}
+
 /** Has the page believe that the node's clock is some days further; returns how to end that. */
 export async function daysLater({ page }, days) {
-  const node = '**/api/v0/node'
-  await page.route(node, async (route) => {
-    const response = await route.fetch()
-    const json = await response.json()
-    await route.fulfill({ response, json: { ...json, now_ms: json.now_ms + days * 86_400_000 } })
-  })
+  const end = await changeAnswers({ page }, 'node', (node) => ({ ...node, now_ms: node.now_ms + days * 86_400_000 }))
   await page.reload()
-  return () => page.unroute(node)
+  return end
 }
 
 export async function search({ page }, text) {

@@ -6,6 +6,14 @@ const budgetBytes = 20_000
 /** This is longer than the page gathers events. */
 const quietMs = 2_000
 
+/** A request is one read, or carries several. */
+function askedBy(request) {
+  const { pathname, search } = new URL(request.url())
+  const body = request.postDataJSON()
+  const reads = pathname.endsWith('/reads') ? body.reads : [{ path: pathname + search, search: body }]
+  return reads.map((read) => `${read.path} ${JSON.stringify(read.search ?? null)}`)
+}
+
 /** Opens a tab with the session of `office`, in which nothing is read by a timer. `reads` lists its requests. */
 async function openWatched(office) {
   const desk = await as.openBeside(office)
@@ -16,8 +24,8 @@ async function openWatched(office) {
   desk.page.on('request', (request) => {
     const [, path] = request.url().split('/api/v0/')
     if (path === undefined || path === 'events') return
-    const read = { asked: `${path} ${request.postData() ?? ''}`, bytes: 0 }
-    reads.push(read)
+    const [read, ...others] = askedBy(request).map((asked) => ({ asked, bytes: 0 }))
+    reads.push(read, ...others)
     unanswered++
     request
       .sizes()
@@ -64,7 +72,7 @@ export async function checkFirstReads(office) {
   await page.goto(base)
   await page.locator('[data-heap]').first().waitFor()
   const asked = (await settled()).map((read) => read.asked)
-  console.log(`# the first page: ${asked.length} requests`)
+  console.log(`# the first page: ${asked.length} reads`)
   deepEqual(
     asked.filter((one, i) => asked.indexOf(one) < i),
     [],
@@ -82,7 +90,7 @@ export async function checkReadsAfterSaves(office, colleague) {
     await save(colleague, register, values)
     const reads = await settled()
     const bytes = reads.reduce((sum, read) => sum + read.bytes, 0)
-    console.log(`# ${path} after a save in ${register}: ${reads.length} requests, ${bytes} bytes`)
+    console.log(`# ${path} after a save in ${register}: ${reads.length} reads, ${bytes} bytes`)
     ok(bytes <= budgetBytes, reads.map((read) => `${read.bytes} ${read.asked}`).join('\n'))
   }
   const received = { NgayTiepNhan: new Date().toISOString() }

@@ -1,4 +1,5 @@
 import './app/styles'
+import { notifyManager } from '@tanstack/react-query'
 import { createRoot } from 'react-dom/client'
 import { readSession, takeHome, takeSignInCode } from './base/api/session'
 import { App } from './app/App'
@@ -10,6 +11,11 @@ import { currentLanguage, firstLanguage, startI18n } from './base/i18n'
 
 // Each font that arrives after the first drawing has the whole page laid out again. Text can do without them.
 document.fonts.forEach((font) => void font.load().catch(() => undefined))
+// Answers that arrive together are drawn together. By default each has a timer, and so a drawing, of its own.
+const news: (() => void)[] = []
+notifyManager.setScheduler((tell) => {
+  if (news.push(tell) === 1) setTimeout(() => news.splice(0).forEach((one) => one()))
+})
 takeVisit(location, history)
 // Before anything is drawn: the code leaves the address bar at once.
 const code = takeSignInCode(location, history)

@@ -32,12 +32,9 @@ const unfinished = (page) => page.getByRole('region', { name: 'Đang làm dở' 
 const applicant = (page) => page.locator('input[name="person-name"]')
 
 async function toToday({ page, base }) {
-  await page.goto('about:blank') // The last page may still be asking for its drafts too.
-  const listed = page.waitForResponse(
-    (answer) => answer.url().endsWith('/drafts') && answer.request().method() === 'GET',
-  )
   await page.goto(`${base}/today`)
-  return (await (await listed).json()).drafts
+  await page.locator('main:has([data-heap]):not(:has([data-reading]))').waitFor()
+  return (await as.post({ page, base }, 'drafts', undefined, 'GET')).drafts
 }
 
 async function signInWithPassword({ page }, name) {

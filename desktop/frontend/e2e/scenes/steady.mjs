@@ -147,7 +147,7 @@ async function loadingShiftsNothing({ box }) {
   const { page } = desk
   await page.addInitScript(watchRows)
   // What adds rows to the queue, or moves urgent ones to the top, answers late.
-  await page.route(/\/(reminders|approvals|search)\b/, async (route) => {
+  await page.route(/\/(reads|reminders|approvals|search)\b/, async (route) => {
     const isLate = !route.request().url().endsWith('/search') || route.request().postData().includes('"Khan"')
     if (isLate) await new Promise((resolve) => setTimeout(resolve, 200))
     await route.continue()

@@ -106,7 +106,9 @@ describe('signing out', () => {
     const answers: ((response: Response) => void)[] = []
     const { api, requests } = apiOver(() => new Promise((resolve) => answers.push(resolve)))
     const draft = { key: 'reception', revision: 1, title: '', address: '', form: { name: 'dở dang' } }
-    const calls = [api.with(inboxCalls).inboxCounts(), api.signOut(), api.keepForm(draft)]
+    const underWay = api.with(inboxCalls).inboxCounts()
+    await vi.advanceTimersByTimeAsync(0)
+    const calls = [underWay, api.signOut(), api.keepForm(draft)]
     expect(readSession()).toBeNull()
     await vi.advanceTimersByTimeAsync(1_000)
     expect(requests.map(line)).toEqual(['GET /api/v0/inbox/counts tag.secret', 'POST /api/v0/drafts tag.secret'])

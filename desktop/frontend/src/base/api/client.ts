@@ -1,7 +1,7 @@
 // The HTTP client: typed calls that return data or throw a Problem. Those for the session and for any register's
 // records are here, and a feature's are in its folder's calls.ts.
 import createClient from 'openapi-fetch'
-import { at, fileBody, type Answer, type Run, until, type Calls, type Transport } from './calls'
+import { at, fileBody, type Answer, type Http, type Run, until, type Calls, type Transport } from './calls'
 import { draftCalls } from './drafts'
 import { keyed } from './idempotency'
 import { closeSession, sendInSession, sessionHeader } from './inSession'
@@ -9,6 +9,7 @@ import { asProblem, Problem, problemFrom } from './problem'
 import type { paths } from './schema'
 import { readSession } from './session'
 import { sheetCalls } from './sheets'
+import { together } from './together'
 import type { DeletedPage, History, Page, Rec, Search, Values } from './types'
 
 type ApiOptions = {
@@ -47,14 +48,19 @@ async function settle<T>(call: Promise<Answer>, onSignedOut: ApiOptions['onSigne
 }
 
 export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, onSignedOut }: ApiOptions): Api {
-  const send = (request: Request, secret?: string) => {
+  const labelled = (request: Request, secret?: string) => {
     request.headers.set('Accept-Language', language())
     if (secret !== undefined) request.headers.set(sessionHeader, secret)
-    return fetch(request)
+    return request
   }
+  const inSession = (send: NonNullable<ApiOptions['fetch']>) =>
+    createClient<paths>({ baseUrl, fetch: (request) => sendInSession((secret) => send(labelled(request, secret))) })
   // `anonymous` is for the routes that need no session.
-  const anonymous = createClient<paths>({ baseUrl, fetch: (request) => send(request) })
-  const client = createClient<paths>({ baseUrl, fetch: (request) => sendInSession((secret) => send(request, secret)) })
+  const anonymous = createClient<paths>({ baseUrl, fetch: (request) => fetch(labelled(request)) })
+  const [alone, reads] = [inSession(fetch), inSession(together(fetch))]
+  // Files and streams travel alone.
+  const GET: Http['GET'] = (path, ...options) => (options[0]?.parseAs ? alone : reads).GET(path, ...options)
+  const client = { ...alone, GET }
   // An answer to a request of an earlier session says nothing of the one that has begun since.
   const run: Run = <T>(call: Promise<Answer>) => {
     const asked = readSession()?.secret
@@ -65,10 +71,10 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
   // A wrong password is also a 401, but it is not the end of a session.
   const knock: Run = <T>(call: Promise<Answer>) => settle<T>(call, () => undefined)
   const transport = { client, run, anonymous, knock }
-  return extensible(sharedCalls(transport), transport)
+  return extensible(sharedCalls(transport, reads), transport)
 }
 
-function sharedCalls({ client, run, anonymous, knock }: Transport) {
+function sharedCalls({ client, run, anonymous, knock }: Transport, reads: Http) {
   return {
     isDemo: async () => (await knock(anonymous.GET('/api/v0/setup'))).demo === true,
     isPractice: async () => (await knock(anonymous.GET('/api/v0/setup'))).practice === true,
@@ -85,7 +91,7 @@ function sharedCalls({ client, run, anonymous, knock }: Transport) {
     node: () => run(client.GET('/api/v0/node')),
     schema: () => run(client.GET('/api/v0/schema')),
     search: (c: string, body: Search, signal?: AbortSignal) =>
-      run<Page>(client.POST('/api/v0/collections/{c}/search', { ...at({ c }), body, ...until(signal) })),
+      run<Page>(reads.POST('/api/v0/collections/{c}/search', { ...at({ c }), body, ...until(signal) })),
     record: (c: string, id: string) => run<Rec>(client.GET('/api/v0/collections/{c}/records/{id}', at({ c, id }))),
     create: (c: string, values: Values, key: string) =>
       run<Rec>(client.POST('/api/v0/collections/{c}/records', { ...at({ c }), body: { values }, ...keyed(key) })),

@@ -5,6 +5,7 @@ import { createContext, useContext } from 'react'
 import { changesWhen, followedMs, readsSettings, touches } from './changes'
 import type { Api } from './client'
 import { asProblem, Problem } from './problem'
+import { useSharedQuery } from './sharedQuery'
 import type { Collection, Page, Rec, Right, Search, SeparateRight, Values } from './types'
 import type { Calls } from './calls'
 
@@ -67,14 +68,14 @@ export const schemaQuery = (api: Api) => ({
 })
 
 export function useNode() {
-  return useQuery({ ...nodeQuery(useApi()), refetchInterval: minuteMs })
+  return useSharedQuery({ ...nodeQuery(useApi()), refetchInterval: minuteMs })
 }
 
 export const useAtProvince = () => useNode().data?.role === 'province'
 
 /** What the node says about the signed-in officer and her session. Undefined until it has answered. */
 export function useSignedIn() {
-  return useQuery(sessionQuery(useApi())).data
+  return useSharedQuery(sessionQuery(useApi())).data
 }
 
 /** What the signed-in officer may do; nothing until the node has said it. */
@@ -103,7 +104,7 @@ export function useReadOnly(collection: Collection): boolean {
 }
 
 export function useSchema() {
-  return useQuery(schemaQuery(useApi()))
+  return useSharedQuery(schemaQuery(useApi()))
 }
 
 /** The index of a register that has just arrived is ready within moments, so the first refusals aren't shown. */
