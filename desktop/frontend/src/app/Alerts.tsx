@@ -1,5 +1,5 @@
 // Everything that the program tells on any page, such as a node that doesn't answer, or a question of the province.
-import { useMemo, useState, type ReactNode } from 'react'
+import { memo, useMemo, useState, type ReactNode } from 'react'
 import { usePathname } from 'wouter/use-browser-location'
 import { useAtProvince, useNode } from '../base/api/queries'
 import { readHome } from '../base/api/session'
@@ -67,6 +67,16 @@ export function useAlerts(live: boolean): { above: ReactNode; notices: NoticeBoa
           onClick={({ target }) => (target as Element).closest('a, [data-leaves]') !== null && close()}
         />
       </Dialog>
+      <Sources live={live} />
+    </AlertBoard>
+  )
+  return { above, notices }
+}
+
+/** Each reads for itself what it has to tell, so none is drawn again with the board or with another page. */
+const Sources = memo(function Sources({ live }: { live: boolean }) {
+  return (
+    <>
       <Emergencies />
       <HamletDangers />
       <RunningDisasters />
@@ -87,10 +97,9 @@ export function useAlerts(live: boolean): { above: ReactNode; notices: NoticeBoa
       <OfProvince />
       <FromProvince />
       <PendingRegisters />
-    </AlertBoard>
+    </>
   )
-  return { above, notices }
-}
+})
 
 /** A server's first page says itself that machines are missing. */
 function OfOffice() {

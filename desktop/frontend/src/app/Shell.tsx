@@ -1,5 +1,5 @@
 // The frame of every page: the way about, what needs a hand, and the page itself.
-import { useEffect, useState } from 'react'
+import { useEffect, useState, type ReactNode } from 'react'
 import { usePathname } from 'wouter/use-browser-location'
 import { AccentKey } from '../office/dossiers/suggest/AccentKey'
 import { BackgroundReader } from '../office/documents/pdftext/SearchableText'
@@ -28,7 +28,6 @@ export function Shell() {
   const pathname = usePathname()
   const supervises = useSupervises()
   const bar = supervises ? todayPaths.today : paths.home
-  const alerts = useAlerts(useIsLive())
   useNodeWords()
   useShortcuts({
     '?': () => setHelp(true),
@@ -41,25 +40,35 @@ export function Shell() {
   }, [pathname])
   return (
     <RouteContext value={route}>
-      <NoticeBoard value={alerts.notices}>
-        <div className={css.shell} data-page={route.page}>
-          <a className="skip" href="#main" onClick={skipToMain}>
-            {t('app.skip')}
-          </a>
-          <Nav route={route} onHelp={() => setHelp(true)} />
-          <div className={css.content}>
-            <TourBar />
-            {alerts.above}
-            <main id="main" tabIndex={-1} className={css.main}>
-              <AllPlaces route={route}>{page}</AllPlaces>
-            </main>
-          </div>
-          <AccentKey />
-          <BackgroundReader paused={route.page === 'new'} />
-          {help && <HelpDialog close={() => setHelp(false)} />}
-        </div>
-      </NoticeBoard>
+      <div className={css.shell} data-page={route.page}>
+        <a className="skip" href="#main" onClick={skipToMain}>
+          {t('app.skip')}
+        </a>
+        <WithAlerts nav={<Nav route={route} onHelp={() => setHelp(true)} />}>
+          <AllPlaces route={route}>{page}</AllPlaces>
+        </WithAlerts>
+        <AccentKey />
+        <BackgroundReader paused={route.page === 'new'} />
+        {help && <HelpDialog close={() => setHelp(false)} />}
+      </div>
     </RouteContext>
+  )
+}
+
+/** It is apart from `Shell`, so that an alert that comes or goes draws neither the menu nor the page again. */
+function WithAlerts({ nav, children }: { nav: ReactNode; children: ReactNode }) {
+  const alerts = useAlerts(useIsLive())
+  return (
+    <NoticeBoard value={alerts.notices}>
+      {nav}
+      <div className={css.content}>
+        <TourBar />
+        {alerts.above}
+        <main id="main" tabIndex={-1} className={css.main}>
+          {children}
+        </main>
+      </div>
+    </NoticeBoard>
   )
 }
 

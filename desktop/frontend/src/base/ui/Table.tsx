@@ -1,6 +1,6 @@
 // The one table of the page. On a narrow screen a row takes several lines.
 import { Button } from '@mantine/core'
-import { useState, type KeyboardEvent, type MouseEvent, type ReactNode, type RefObject } from 'react'
+import { useState, type KeyboardEvent, type MouseEvent, type ReactElement, type ReactNode, type RefObject } from 'react'
 import { Link } from './router'
 import { shortcutFor, useShortcuts } from './shortcuts'
 import { useWords } from '../i18n'
@@ -69,14 +69,10 @@ type Props<Row> = DataAttributes & {
 const batch = 200
 
 export function Table<Row>(props: Props<Row>) {
-  const { label, columns, rows, rowKey, error, empty, footer, onSort } = props
+  const { label, columns, rows, rowKey, footer, onSort } = props
   const { t } = useWords()
-  const [frame, setFrame] = useState<HTMLDivElement | null>(null)
   const [ownSort, setOwnSort] = useState(props.sort)
   const [limit, setLimit] = useState(props.allRows === true ? Infinity : batch)
-  const keys = useRowKeys({ current: frame })
-  useShortcuts(props.pageKeys === true ? keys : {})
-
   const sorted = onSort === undefined ? sortRows(rows ?? [], columns, ownSort) : (rows ?? [])
   const shown = columns.filter(({ only }) => only !== 'export')
   const primary = shown.find((column) => column.primary === true) ?? shown.find(({ kind }) => kind !== 'select')
@@ -93,15 +89,42 @@ export function Table<Row>(props: Props<Row>) {
       </tr>,
     )
   }
-  const body = useSteadyRows(frame, props.steady, lines, shown.length)
+  const exportable = props.exportable === true && sorted.length > 0
+  const head = <Head columns={shown} sort={onSort === undefined ? ownSort : props.sort} onSort={onSort ?? setOwnSort} />
+  return (
+    <Frame table={props} width={shown.length} {...{ head, lines }}>
+      {(Boolean(footer) || exportable || sorted.length > limit) && (
+        <div className={css.footer}>
+          {sorted.length > limit && (
+            <Button variant="default" onClick={() => setLimit(limit + batch)}>
+              {t('table.more', { n: Math.min(batch, sorted.length - limit) })}
+            </Button>
+          )}
+          {footer}
+          {exportable && <TableExport title={label} columns={columns} rows={sorted} />}
+        </div>
+      )}
+    </Frame>
+  )
+}
+
+type FrameProps<Row> = { table: Props<Row>; width: number; head: ReactNode; lines: ReactElement[]; children: ReactNode }
+
+/** It is apart from `Table`, so that a change of its own state doesn't draw each row again. */
+function Frame<Row>({ table, width, head, lines, children }: FrameProps<Row>) {
+  const { label, rows, error, empty } = table
+  const { t } = useWords()
+  const [frame, setFrame] = useState<HTMLDivElement | null>(null)
+  const keys = useRowKeys({ current: frame })
+  useShortcuts(table.pageKeys === true ? keys : {})
+  const body = useSteadyRows(frame, table.steady, lines, width)
 
   const problem = error !== null && error !== undefined && <ProblemNote error={error} />
   if (rows === undefined) return problem || <Reading />
 
-  const exportable = props.exportable === true && rows.length > 0
-  const data = Object.fromEntries(Object.entries(props).filter(([name]) => name.startsWith('data-')))
+  const data = Object.fromEntries(Object.entries(table).filter(([name]) => name.startsWith('data-')))
   const onKeyDown = (event: KeyboardEvent) => {
-    const move = isInside(event) && props.ownKeys !== true ? shortcutFor(event.nativeEvent, keys) : undefined
+    const move = isInside(event) && table.ownKeys !== true ? shortcutFor(event.nativeEvent, keys) : undefined
     if (move === undefined || frame?.querySelector('[data-row]') === null) return
     event.preventDefault()
     move()
@@ -109,26 +132,16 @@ export function Table<Row>(props: Props<Row>) {
   return (
     <>
       {problem}
-      <div ref={setFrame} className={`${css.frame} ${props.className ?? ''}`} data-fixed={props.fixed} {...data}>
+      <div ref={setFrame} className={`${css.frame} ${table.className ?? ''}`} data-fixed={table.fixed} {...data}>
         {body.length === 0 ? (
           <div className={css.empty}>{empty ?? t('table.empty')}</div>
         ) : (
-          <table className={css.table} aria-label={label} data-headless={props.hideHeader} onKeyDown={onKeyDown}>
-            <Head columns={shown} sort={onSort === undefined ? ownSort : props.sort} onSort={onSort ?? setOwnSort} />
+          <table className={css.table} aria-label={label} data-headless={table.hideHeader} onKeyDown={onKeyDown}>
+            {head}
             <tbody>{body}</tbody>
           </table>
         )}
-        {(Boolean(footer) || exportable || rows.length > limit) && (
-          <div className={css.footer}>
-            {rows.length > limit && (
-              <Button variant="default" onClick={() => setLimit(limit + batch)}>
-                {t('table.more', { n: Math.min(batch, rows.length - limit) })}
-              </Button>
-            )}
-            {footer}
-            {exportable && <TableExport title={label} columns={columns} rows={sorted} />}
-          </div>
-        )}
+        {children}
       </div>
     </>
   )

@@ -163,7 +163,7 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
     <Combobox store={combobox} withinPortal={!leads} transitionProps={{ duration: 0 }} onOptionSubmit={take}>
       <Combobox.DropdownTarget>
         <SearchField>
-          <Combobox.EventsTarget withExpandedAttribute>
+          <Combobox.EventsTarget withExpandedAttribute withKeyboardNavigation={typed !== ''}>
             <input
               ref={input}
               name="find"
@@ -180,7 +180,7 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
                 setTyped(event.currentTarget.value)
                 combobox.openDropdown()
               }}
-              onFocus={() => combobox.openDropdown()}
+              onFocus={() => asked !== '' && combobox.openDropdown()}
               onBlur={onBlur}
               onKeyDown={onKey}
             />
