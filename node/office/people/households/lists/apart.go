@@ -41,6 +41,10 @@ func (s *Service) importedApart(ctx context.Context) ([]findings.Finding, error)
 	}
 	revisions := memo.Revision(s.Unfiltered, households.Copies, households.Households, households.Residents)
 	return s.asked.Get(askedVersion{revisions, p.merged, p.pack}, func() ([]findings.Finding, error) {
+		if s.comparedLately = true; s.compared == nil {
+			s.compared = map[string]*storedRecords{households.Households: {}, households.Residents: {}}
+		}
+		p.kept = s.compared
 		if err := p.loadHouseholds(); err != nil {
 			return nil, err
 		}

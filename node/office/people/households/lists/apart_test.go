@@ -302,3 +302,24 @@ func TestAHeadWhoseBirthWasCorrectedIsStillAskedAbout(t *testing.T) {
 	a.Edit(households.Residents, older.ID, map[string]any{"NamSinh": int64(1940)})
 	a.wantQuestions("resident_twice")
 }
+
+func TestTheInboxReadsOnlyTheResidentWhoHasChanged(t *testing.T) {
+	var others strings.Builder
+	for i := range 40 {
+		fmt.Fprintf(&others, "Hà Văn %c%c|Chủ hộ|%d||Đông\n", 'A'+i/8, 'a'+i%8, 1940+i)
+	}
+	a, _, _ := importApart(t, ofPolice+others.String(), ofHeads)
+	a.questions()
+	a.Write(engine.Change{Collection: households.Residents, Record: new(a.resident("Hà Văn Aa").ID), Delete: true})
+	a.Edit(households.Residents, a.resident("Hà Văn Ab").ID, map[string]any{"HoTen": "Lò Văn Bé", "NamSinh": int64(2026)})
+	var kept []findings.Finding
+	reads := a.Reads(func() { kept = a.questions() })
+	fresh := &office{Service: &Service{Env: a.Env, Duplicates: a.Duplicates}, t: t}
+	var want []findings.Finding
+	if all := a.Reads(func() { want = fresh.questions() }); reads > all-80 {
+		t.Errorf("the inbox takes %d reads after two saves, and %d at first", reads, all)
+	}
+	if !slices.EqualFunc(kept, want, func(a, b findings.Finding) bool { return a.ID() == b.ID() }) {
+		t.Errorf("it asks %+v, want %+v", kept, want)
+	}
+}

@@ -30,6 +30,7 @@ type planner struct {
 	merged  *duplicates.Groups
 	choices ListChoices
 	taken   map[string]bool
+	kept    map[string]*storedRecords // from earlier plans, by collection; may be nil
 
 	listKey  string // of the list's copy, and the beginning of its records' keys
 	date     string

@@ -39,6 +39,8 @@ type Service struct {
 	asking         sync.Mutex // guards the fields below, which serve the inbox
 	listsOfSeveral memo.Cache[uint64, map[households.ID]households.Copy]
 	asked          memo.Cache[askedVersion, []findings.Finding]
+	compared       map[string]*storedRecords // kept while officers change residents
+	comparedLately bool                      // since the last call of releaseIfIdle
 }
 
 // Part returns what the feature adds to an office's node.

@@ -77,8 +77,15 @@ func (s *Service) remainderOf(ctx context.Context, upload ListUpload) (*remainde
 	}, nil
 }
 
-// releaseIfIdle frees the remainder of an import that hasn't gone on since the last call.
+// releaseIfIdle frees the remainder of an import that hasn't gone on since the last call, and the inbox's records.
 func (s *Service) releaseIfIdle(context.Context) error {
+	s.asking.Lock()
+	if !s.comparedLately {
+		s.compared = nil
+	}
+	s.comparedLately = false
+	s.asking.Unlock()
+
 	s.busy.Lock()
 	defer s.busy.Unlock()
 	if s.unfinished != nil && s.unfinished.recent {

@@ -1,12 +1,16 @@
 package lists
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/text/names"
 	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
+	"github.com/vungxa/vungxa/node/records/views/derived"
 )
 
 // record is a stored household, resident, review or payment, with what matching needs of it.
@@ -63,10 +67,15 @@ type register struct {
 func (p *planner) load(collection string) (*register, error) {
 	in := &register{collection: collection, byID: map[households.ID]*record{}}
 	c, _ := p.pack.Collection(collection)
+	stored := cmp.Or(p.kept[collection], &storedRecords{})
+	if err := stored.update(p.engine, c, p.scope); err != nil {
+		stored.byID = nil
+		return nil, err
+	}
 	var deleted []*record
-	err := p.engine.EachHeld(c, p.scope, func(held engine.Held) {
-		s := recordOf(collection, held)
-		s.key, s.hamletToday = names.Key(s.name), p.successor(s.hamlet)
+	for _, id := range derived.InOrder(stored.byID) {
+		s := new(*stored.byID[id]) // Matching changes it.
+		s.hamletToday = p.successor(s.hamlet)
 		if p.merged.Whereabouts(s.id) == s.id { // A record that was merged away still shows which households are one.
 			s.household = p.merged.Home(s.household)
 		}
@@ -78,9 +87,34 @@ func (p *planner) load(collection string) (*register, error) {
 		default:
 			in.live = append(in.live, s)
 		}
-	})
+	}
 	in.deleted = indexOf(deleted)
-	return in, err
+	return in, nil
+}
+
+// storedRecords has a collection's records as of one revision.
+type storedRecords struct {
+	revision uint64
+	byID     map[households.ID]*record // nil until they are read
+}
+
+// update reads the records that have changed, and at first all of them.
+func (r *storedRecords) update(from *engine.Engine, c *schema.Collection, scope crdt.Scope) error {
+	add := func(held engine.Held) { r.byID[held.ID] = recordOf(c.ID, held) }
+	changed, now, known := from.ChangedSince(c.ID, r.revision)
+	if r.revision = now; r.byID == nil || !known {
+		r.byID = map[households.ID]*record{}
+		return from.EachHeld(c, scope, add)
+	}
+	for _, id := range changed {
+		delete(r.byID, id)
+		if held, err := from.GetHeld(c, id); err == nil && cmp.Or(scope, held.Scope) == held.Scope {
+			add(held)
+		} else if err != nil && node.CodeOf(err) != node.NotFound {
+			return err
+		}
+	}
+	return nil
 }
 
 // isErased reports whether a resident or a payee has lost her name, which nothing but an erasure takes away.
@@ -110,6 +144,7 @@ func recordOf(collection string, held engine.Held) *record {
 		s.value = r
 		s.person = person{name: r.Name, born: r.Born, sex: r.Sex, number: schema.Number(r.Number), hamlet: r.Hamlet}
 	}
+	s.key = names.Key(s.name)
 	return s
 }
 
