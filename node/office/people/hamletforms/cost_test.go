@@ -3,6 +3,8 @@ package hamletforms
 import (
 	"errors"
 	"fmt"
+	"reflect"
+	"runtime"
 	"slices"
 	"testing"
 
@@ -79,6 +81,22 @@ func TestOneMoreFormCostsTheSameReadsHoweverManyThereAre(t *testing.T) {
 		if many[step] > few[step]+few[step]/10 {
 			t.Errorf("%s takes %d reads, and %d among twice as many forms", step, few[step], many[step])
 		}
+	}
+}
+
+func TestGroupingFormsByHamletCopiesEachOnce(t *testing.T) {
+	const count = 2000
+	x := index{pack: testkit.Pack(t), rows: map[crdt.RecordID]row{}}
+	for i := range count {
+		id := crdt.RecordID{byte(i), byte(i >> 8)}
+		x.rows[id] = row{ID: id, Scope: officeScope}
+	}
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	x.byHamlet()
+	runtime.ReadMemStats(&after)
+	if got, once := after.TotalAlloc-before.TotalAlloc, uint64(count*reflect.TypeFor[row]().Size()); got > 2*once {
+		t.Errorf("it allocates %d bytes for forms of %d", got, once)
 	}
 }
 

@@ -147,10 +147,14 @@ func (d *Dangers) waitingForms(_ context.Context, add func(queues.Item)) error {
 }
 
 func (x index) byHamlet() map[place][]row {
-	hamlets := map[place][]row{}
-	for _, r := range x.where(func(row) bool { return true }) {
+	ids := map[place][]crdt.RecordID{}
+	for id, r := range x.rows {
 		at := x.placeOf(r)
-		hamlets[at] = append(hamlets[at], r)
+		ids[at] = append(ids[at], id)
+	}
+	hamlets := map[place][]row{}
+	for at, some := range ids {
+		hamlets[at] = x.inOrder(some)
 	}
 	return hamlets
 }

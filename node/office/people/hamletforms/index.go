@@ -142,6 +142,11 @@ func (x index) where(wanted func(row) bool) []row {
 			ids = append(ids, id)
 		}
 	}
+	return x.inOrder(ids)
+}
+
+// inOrder sorts the IDs and not the rows, which are large.
+func (x index) inOrder(ids []crdt.RecordID) []row {
 	slices.SortFunc(ids, func(a, b crdt.RecordID) int { return bytes.Compare(a[:], b[:]) })
 	some := make([]row, len(ids))
 	for i, id := range ids {
