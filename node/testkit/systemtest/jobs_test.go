@@ -37,7 +37,7 @@ type jobTraits int
 const (
 	fixed  jobTraits = 0 // Its input and its result are the same at each size.
 	grows  jobTraits = 1 // Its input or its result grows with the size.
-	needed jobTraits = 2 // Later jobs work on what it leaves, so it runs whatever -jobs.only says.
+	needed jobTraits = 2 // Later jobs work on what it leaves, so -jobs.only doesn't skip it on the way to them.
 )
 
 // TestJobs is `make bench-jobs`. At each size it founds a protected office, and runs all jobs once, in their order.
@@ -55,7 +55,12 @@ func TestJobs(t *testing.T) {
 		sizes = append(sizes, testkit.Must(strconv.Atoi(text)))
 		t.Run(text, func(t *testing.T) {
 			o := newJobsOffice(t, sizes[len(sizes)-1])
-			jobs = o.jobs()
+			for jobs = o.jobs(); len(jobs) > 0 && !only.MatchString(jobs[len(jobs)-1].name); {
+				jobs = jobs[:len(jobs)-1]
+			}
+			if len(jobs) == 0 {
+				t.Fatalf("no job matches %q", only)
+			}
 			for _, j := range jobs {
 				if j.traits&needed == 0 && !only.MatchString(j.name) {
 					continue

@@ -56,6 +56,10 @@ func (o *jobsOffice) jobs() []job {
 	backups, drive, restored := o.t.TempDir(), o.t.TempDir(), &guarded{dir: filepath.Join(o.folder, "restored")}
 	near, far := o.addPC("near"), o.addPC("far")
 	save := ask(dossiers+`records {"values": {"MaTTHC": "2.000815", "ChuHoSo": "Lò Văn Mới"}}`, `"id":"(?P<dossier>\w+)"`)
+	addResident := func() {
+		ask(f(`POST collections/residents/records {"values": {"HoTen": %q, "NgaySinh": "19%d-04-03"}}`,
+			o.person().Name, 50+o.IntN(50)), `"id"`, "GET inbox/counts", anything)()
+	}
 	return []job{
 		{"Import dossiers", grows | needed, func() { o.importRows("dossiers", dossiersShare, o.dossiers) }},
 		{"Import petitions and meetings", grows | needed, func() {
@@ -82,10 +86,7 @@ func (o *jobsOffice) jobs() []job {
 			save()
 			ask("GET today", `"tasks":\[\{`, "GET inbox/counts", anything)()
 		})},
-		{"20 new residents, each with the inbox", fixed, repeated(20, func() {
-			ask(f(`POST collections/residents/records {"values": {"HoTen": %q, "NgaySinh": "19%d-04-03"}}`,
-				o.person().Name, 50+o.IntN(50)), `"id"`, "GET inbox/counts", anything)()
-		})},
+		{"20 new residents, each with the inbox", fixed, repeated(20, addResident)},
 		{"20 lists", fixed, repeated(10, ask(dossiers+`search {"limit": 50}`, someItems,
 			dossiers+`search {"limit": 20, "overdue": true}`, someItems))},
 		{"20 searches", fixed, repeated(20, func() {
@@ -152,6 +153,12 @@ func (o *jobsOffice) jobs() []job {
 		{"A second PC's first sync", grows, func() {
 			o.runUntil(o.totals("dossiers", "residents"), near, hoasSharedPassword)
 		}},
+		{"20 new residents, after another PC's list", fixed, func() {
+			o.importAt(near)
+			addResident()
+			o.startTiming()
+			repeated(20, addResident)()
+		}},
 		{"The first sync to a province", grows | needed, o.joinProvince},
 		{"The province's communes and queues", grows, o.requestsAt(o.server, "GET province/offices", `"attention":\[\{`,
 			"GET province/offices/01290", `"machines":\[\{`,
@@ -189,6 +196,21 @@ func (o *jobsOffice) addPC(name string) *guarded {
 	o.timeOnceQuiet()
 	pc.process.stop(o.t, syscall.SIGTERM)
 	return pc
+}
+
+// importAt imports the list of households on another machine too, after which the inbox compares all residents.
+func (o *jobsOffice) importAt(pc *guarded) {
+	pc.t = o.t
+	pc.startLocked()
+	pc.unlock(hoasSharedPassword)
+	o.others = append(o.others, pc.process)
+	o.awaitTotals(pc.place(), o.totals("dossiers", "residents", "households"))
+	o.timeOnceQuiet()
+	(&commune{t: o.t, box: &place{page: pc.page, process: pc.process}}).importList("list", func(w io.Writer) error {
+		return sampletest.WriteHouseholds(w, o.people, sampletest.SheetPerHamlet)
+	})
+	o.awaitTotals(o.place, map[string]int{"household_copies": testkit.Must(pc.page.total("household_copies", values{}))})
+	pc.process.stop(o.t, syscall.SIGTERM)
 }
 
 // runUntil runs a machine until it shows so many records, and has come to rest.
