@@ -44,10 +44,11 @@ bench-peers: ## compare store (RECORDS), encoding and sync with bbolt, SQLite, A
 	@mkdir -p bin && go test -count=1 -run '^TestEditsForPeers$$' ./crdt/wire -edits "$$PWD/bin/edits.json" && node $(PEERS)/edits/edits.mjs bin/edits.json
 	@$(MAKE) --no-print-directory bench-peers-sync
 
-bench-peers-sync: ## compare only the sync, also on the traces UP and DOWN; needs root and two hours
+RUNS ?= 20
+bench-peers-sync: quick-build ## compare only the sync, with p50 and p90 of RUNS runs; needs root and ten minutes
 	@cd $(PEERS)/sync && npm ci --omit=dev --prefer-offline --no-audit --no-fund --silent
-	@mkdir -p bin && go test -count=1 -run '^TestEditsForPeers$$' ./node/app/bench -edits "$$PWD/bin/work.json"
-	@cd $(PEERS) && GOWORK=off go run ./cmd/syncpeers -work "$(CURDIR)/bin/work.json" $(if $(UP),-up "$(abspath $(UP))" -down "$(abspath $(DOWN))")
+	@go test -tags integration,ondemand -count=1 -vet=off -timeout 0 -v -run '^TestSyncBesidePeers$$' ./node/app/bench \
+	  -peers.program '$(CURDIR)/bin/vungxa' -peers.runs $(RUNS)
 
 SAVES ?= 500
 BACKLOG ?= 2000

@@ -37,19 +37,14 @@ type opened struct {
 // startNode runs this program on a node's directory and requests a first page. wrap is an optional command that runs
 // it.
 func startNode(ctx context.Context, dir string, now func() time.Time, wrap ...string) (*nodeProcess, error) {
-	return startNodeAt(ctx, dir, now, wrap, http.DefaultTransport)
-}
-
-// startNodeAt is like startNode for a node in another network namespace, which it reaches through loopback.
-func startNodeAt(ctx context.Context, dir string, now func() time.Time, wrap []string, loopback http.RoundTripper) (n *nodeProcess, err error) {
 	self, err := os.Executable()
 	if err != nil {
 		return nil, err
 	}
-	return startProgram(ctx, append(slices.Clone(wrap), self), dir, now, loopback)
+	return startProgram(ctx, append(slices.Clone(wrap), self), dir, now, http.DefaultTransport)
 }
 
-// startProgram is like startNodeAt for any program, which is the last word of command.
+// startProgram is like startNode for any program, which is the last word of command, and is reached through loopback.
 func startProgram(
 	ctx context.Context, command []string, dir string, now func() time.Time, loopback http.RoundTripper,
 ) (n *nodeProcess, err error) {

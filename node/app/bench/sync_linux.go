@@ -29,9 +29,10 @@ var carriers = []struct {
 // syncRun holds the state of one run of the [Sync] benchmark.
 type syncRun struct {
 	SyncOptions
-	report Report
-	dir    string // temporary
-	office string // a stopped box with the records, which is copied for each link
+	report  Report
+	program string // that runs at both ends
+	dir     string // temporary
+	office  string // a stopped box with the records, which is copied for each link
 }
 
 // Sync measures the cost of syncing over emulated links: the bytes in both directions, with IP and TCP or UDP
@@ -51,6 +52,9 @@ func Sync(ctx context.Context, o SyncOptions, report Report) (err error) {
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	r := &syncRun{SyncOptions: o, report: report, dir: dir}
+	if r.program, err = os.Executable(); err != nil {
+		return err
+	}
 	cases, err := r.cases()
 	if err != nil {
 		return err

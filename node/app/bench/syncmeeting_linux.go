@@ -25,7 +25,7 @@ import (
 // meeting is a box and a province at the two ends of an emulated link.
 type meeting struct {
 	run      *syncRun
-	carrier  string
+	carrier  string // "": both, as an office has them after it has joined
 	on       syncCase
 	line     *linetest.Emulator
 	dir      string
@@ -64,7 +64,11 @@ func (m *meeting) small(ctx context.Context) (err error) {
 	if err := m.meet(ctx, "first_meeting", nil); err != nil {
 		return err
 	}
+	m.line.Shape(line.Both{}, 0)
 	records, err := m.saveSome(ctx)
+	if err == nil {
+		err = m.together(ctx)
+	}
 	if err != nil {
 		return err
 	}
@@ -145,9 +149,8 @@ func (e *edited) change(ctx context.Context, at *browser) error {
 	return at.ask(ctx, http.MethodPatch, "/collections/dossiers/records/"+e.ID, map[string]any{"version": e.Version, "values": newAddress(e.times)}, e)
 }
 
-// saveSome creates the records that are edited later, and syncs them over an unimpaired link.
+// saveSome creates the records that are edited later.
 func (m *meeting) saveSome(ctx context.Context) (all []*edited, err error) {
-	m.line.Shape(line.Both{}, 0)
 	for i := range savesRecords {
 		e := &edited{}
 		err := m.box.page.post(ctx, "/collections/dossiers/records", map[string]any{"values": presented(fullDossier(i))}, e)
@@ -156,7 +159,7 @@ func (m *meeting) saveSome(ctx context.Context) (all []*edited, err error) {
 		}
 		all = append(all, e)
 	}
-	return all, m.together(ctx)
+	return all, nil
 }
 
 // large measures the first exchange of many records.
@@ -186,7 +189,7 @@ func (m *meeting) begin(ctx context.Context) (err error) {
 	if m.box, err = m.start(ctx, "box", m.line.A); err != nil {
 		return err
 	}
-	return m.part(ctx)
+	return m.setCut(ctx, true)
 }
 
 // fillOffice makes the box with the records, once.
@@ -251,8 +254,11 @@ func (m *meeting) address() error {
 		}
 		own := net.JoinHostPort(c.end.Address, syncPort)
 		config.HTTP, config.Sync, config.MDNSOff = "127.0.0.1:8700", own, true
+		if m.carrier != carrierLibp2p {
+			config.Thin, c.peer.Thin = own, c.peer.Address
+		}
 		if m.carrier == carrierThin {
-			config.Thin, c.peer.Address, c.peer.Thin = own, "", c.peer.Address
+			c.peer.Address = ""
 		}
 		config.Peers = []datadir.Peer{c.peer}
 		if err := config.Write(filepath.Join(m.dir, name)); err != nil {
@@ -263,7 +269,8 @@ func (m *meeting) address() error {
 }
 
 func (m *meeting) start(ctx context.Context, name string, at *linetest.End) (*nodeProcess, error) {
-	return startNodeAt(ctx, filepath.Join(m.dir, name), m.run.Now, at.Wrap(), &http.Transport{DialContext: at.Dial})
+	loopback := &http.Transport{DialContext: at.Dial}
+	return startProgram(ctx, append(at.Wrap(), m.run.program), filepath.Join(m.dir, name), m.run.Now, loopback)
 }
 
 func (m *meeting) stop() (err error) {
@@ -350,27 +357,35 @@ func (m *meeting) setCut(ctx context.Context, cut bool) error {
 // measure calls do, and reports under the name what the traffic and time until the nodes are in sync and the link is
 // idle. limit is the budget, or nil.
 func (m *meeting) measure(ctx context.Context, what string, limit *float64, do func() error) error {
+	c, err := m.cost(ctx, func() error {
+		if err := do(); err != nil {
+			return err
+		}
+		return m.together(ctx)
+	})
+	if err == nil {
+		m.run.tell(m.carrier, m.on, what, c, limit)
+	}
+	return err
+}
+
+// cost returns how long do takes on an idle link with fresh losses, and the traffic until the link is idle again.
+func (m *meeting) cost(ctx context.Context, do func() error) (cost, error) {
 	if err := m.quiet(ctx); err != nil {
-		return err
+		return cost{}, err
 	}
 	m.measured++
 	m.line.Shape(m.on.line, m.run.Seed<<16+m.measured)
 	began := m.run.Now()
 	up, down := m.line.Counts()
 	if err := do(); err != nil {
-		return err
-	}
-	if err := m.together(ctx); err != nil {
-		return err
+		return cost{}, err
 	}
 	ended := m.run.Now()
-	if err := m.quiet(ctx); err != nil {
-		return err
-	}
+	err := m.quiet(ctx)
 	c := m.since(up, down)
 	c.took = ended.Sub(began)
-	m.run.tell(m.carrier, m.on, what, c, limit)
-	return nil
+	return c, err
 }
 
 // since returns the traffic since the given counts.

@@ -49,7 +49,10 @@ func TestSlowTail(t *testing.T) {
 		name  string
 		times []time.Duration
 		most  time.Duration
-	}{{"an edit", edits, 2 * time.Second}, {"reconnecting", reconnections, 2 * time.Second}, {"a backlog", backlogs, 6 * time.Second}} {
+	}{
+		{"an edit", edits, 2 * time.Second}, {"reconnecting", reconnections, 2 * time.Second},
+		{"a backlog", backlogs, 6 * time.Second},
+	} {
 		if p90 := percentile(c.times, 90); p90 > c.most {
 			t.Errorf("%s takes %s at p90; want at most %s", c.name, p90, c.most)
 		}

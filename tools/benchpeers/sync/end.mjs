@@ -4,39 +4,31 @@
 //
 //	node end.mjs PEER ROLE HOST PORT DIR WORK
 //
-// WORK is the file that TestEditsForPeers of node/app/bench writes.
+// WORK is the file that TestSyncBesidePeers of node/app/bench writes.
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
-import * as automerge from './automerge.mjs'
-import * as pouchdb from './pouchdb.mjs'
-
-const peers = {
-  pouchdb: (place) => pouchdb.end(place),
-  automerge: (place) => automerge.end({ ...place, each: false }),
-  'automerge-each': (place) => automerge.end({ ...place, each: true }),
-}
 
 const [peer, role, host, port, dir, file] = process.argv.slice(2)
 const work = JSON.parse(readFileSync(file, 'utf8'))
-const end = await peers[peer]({ role, host, port: Number(port), dir })
+const end = await (await import(`./${peer}.mjs`)).end({ role, host, port: Number(port), dir })
 const name = (i) => `r${i}`
 
 const deeds = {
-  // load FIELD: saves the records of the work, each by itself.
-  load: async (field) => { for (const [i, values] of work[field].entries()) await end.save(name(i), values) },
+  // load: saves the records of the work, each by itself.
+  load: async () => { for (const [i, values] of work.records.entries()) await end.save(name(i), values) },
   // edit FROM COUNT: saves so many edits of the work, each by itself.
   edit: async (from, count) => {
     for (const { record, values } of work.edits.slice(Number(from)).slice(0, Number(count))) await end.save(name(record), values)
   },
   meet: () => end.meet(), // connects; done when both hold the same, and this end knows
-  stand: () => end.stand(), // connects, and stays so
+  stand: () => end.stand(), // keeps the connection of meet, and passes on each save
   arrived: () => end.arrived(), // done when the other end has what was saved here while connected
   part: () => end.part(),
   digest: async () => digest(await end.records()),
-  // wanted FIELD COUNT: the digest that the work's records have after so many edits.
-  wanted: (field, count) => {
-    const records = Object.fromEntries(work[field].map((values, i) => [name(i), { ...values }]))
+  // wanted COUNT: the digest that the work's records have after so many edits.
+  wanted: (count) => {
+    const records = Object.fromEntries(work.records.map((values, i) => [name(i), { ...values }]))
     for (const { record, values } of work.edits.slice(0, Number(count))) Object.assign(records[name(record)], values)
     return digest(records)
   },

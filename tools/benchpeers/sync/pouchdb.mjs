@@ -31,6 +31,8 @@ async function box({ host, port, dir }) {
   const saved = new Map(), pushed = new Map() // revisions by record
   // Node would have TCP ask each second whether a kept connection is there.
   const connect = () => { agent = new http.Agent({ keepAlive: true, keepAliveMsecs: 3_600_000 }) }
+  // part may cut off a request whose failure PouchDB doesn't handle. That is no fault of a sync.
+  process.on('unhandledRejection', (e) => { if (e.code !== 'ECONNRESET') throw e })
   const pushedAll = () => [...saved].every(([id, rev]) => pushed.get(id) === rev)
 
   return {
@@ -46,7 +48,6 @@ async function box({ host, port, dir }) {
       saved.clear()
     },
     async stand() {
-      connect()
       standing = db.sync(remote, { live: true, retry: true })
       standing.on('change', ({ direction, change }) => {
         if (direction === 'push') for (const { _id, _rev } of change.docs) pushed.set(_id, _rev)
