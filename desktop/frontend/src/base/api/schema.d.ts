@@ -5875,6 +5875,26 @@ export interface paths {
 		patch?: never;
 		trace?: never;
 	};
+	"/api/v0/reads": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		get?: never;
+		put?: never;
+		/**
+		 * Answers several reads, each as if it had been sent alone.
+		 * @description Server-sent events, one for each read, as they finish. An event's name is the read's index and its status, as in `3 200`, and its data is the answer. A read whose answer isn't JSON gets 406.
+		 */
+		post: operations["reads"];
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
 	"/api/v0/recovery": {
 		parameters: {
 			query?: never;
@@ -14969,6 +14989,12 @@ export interface components {
 			/** Format: int64 */
 			hard: number;
 		};
+		Read: {
+			/** @description With its query, and from /api/v0. */
+			path: string;
+			/** @description The body, if the path is that of a register's search. */
+			search?: unknown;
+		};
 		ReadNotices: {
 			ids: string[];
 		};
@@ -15031,6 +15057,9 @@ export interface components {
 		ReadingOption: {
 			label: components["schemas"]["Text"];
 			value: string;
+		};
+		ReadsInputBody: {
+			reads: components["schemas"]["Read"][];
 		};
 		Reason: {
 			en: string;
@@ -17346,6 +17375,11 @@ export interface components {
 			communes: components["schemas"]["AddressLearner"][];
 			/** @description One of them is a DNS name, which is recommended. */
 			named: boolean;
+			/**
+			 * Format: int64
+			 * @description The UDP port beside an https:// address.
+			 */
+			thin_port?: number;
 		};
 		Session: {
 			/** @description A code has just signed them in: a password can be set without the old one. */
@@ -30130,6 +30164,39 @@ export interface operations {
 				};
 				content: {
 					"application/json": components["schemas"]["ScannedWords"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	reads: {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		requestBody: {
+			content: {
+				"application/json": components["schemas"]["ReadsInputBody"];
+			};
+		};
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"text/event-stream": string;
 				};
 			};
 			/** @description A problem */
