@@ -63,15 +63,12 @@ it('makes the reply to the source if there is none, and only once if attaching h
   })
 })
 
-it.each([
-  ['draft', ['detach old', 'attach to v2']],
-  ['issued', ['attach to v1']],
-])('replaces the form’s earlier copy only in a draft: %s', async (TrangThai, want) => {
+it('keeps the draft’s files of the same name, and numbers the new one', async () => {
   const files = [
     { name: 'Biểu 1-SNN.xlsx', hash: 'old' },
-    { name: 'Công văn.docx', hash: 'other' },
+    { name: 'Biểu 1-SNN (2).xlsx', hash: 'other' },
   ]
-  const values = { TrichYeu: 'Trả lời Sở', TrangThai }
+  const values = { TrichYeu: 'Trả lời Sở', TrangThai: 'draft' }
   const reply = { ...boat(), collection: 'outgoing', id: 'o3', version: 'v1', values } as Rec
   reply.files = files as RecordFile[]
   const done: string[] = []
@@ -83,8 +80,8 @@ it.each([
       done.push(`detach ${hash}`)
       return Promise.resolve({ ...reply, version: 'v2' })
     },
-    attachFile: ({ version }) => {
-      done.push(`attach to ${version}`)
+    attachFile: (_record, { name }) => {
+      done.push(`attach ${name}`)
       return Promise.resolve(reply)
     },
   })
@@ -93,7 +90,7 @@ it.each([
   const option = await screen.findByRole('option', { name: 'Trả lời Sở' })
   await userEvent.selectOptions(screen.getByLabelText('Văn bản trả lời'), option)
   await userEvent.click(screen.getByRole('button', { name: 'Đính kèm' }))
-  await waitFor(() => expect(done).toEqual(want))
+  await waitFor(() => expect(done).toEqual(['attach Biểu 1-SNN (3).xlsx']))
 })
 
 it.each([true, false])('says that the province has the figures only of a report; own: %s', async (own) => {

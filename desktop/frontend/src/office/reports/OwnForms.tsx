@@ -107,11 +107,12 @@ function AttachDialog({ report: { id, title, source }, close }: { report: Report
   const attach = useMutation({
     mutationFn: async () => {
       const workbook = await api.reportWorkbook(id, {})
-      let reply = await (chosen === '' ? makeReply() : api.record(outgoing, chosen))
-      const name = `${title.replace(/[\\/:*?"<>|]/g, '-').slice(0, 100)}.xlsx`
-      // The earlier copy goes first, so that a failure can't leave two. The form can always make it again.
-      for (const file of reply.values['TrangThai'] === 'draft' ? (reply.files ?? []) : [])
-        if (file.name === name) reply = await api.detachFile(outgoing, reply.id, file.hash)
+      const reply = await (chosen === '' ? makeReply() : api.record(outgoing, chosen))
+      const stem = title.replace(/[\\/:*?"<>|]/g, '-').slice(0, 100)
+      // An earlier copy may have been edited by hand, so only the officer takes it off.
+      const taken = new Set(reply.files?.map((file) => file.name))
+      let name = `${stem}.xlsx`
+      for (let n = 2; taken.has(name); n++) name = `${stem} (${n}).xlsx`
       return api.attachFile(reply, new File([workbook], name, { type: workbook.type }))
     },
     onSuccess: (reply) => {
@@ -131,7 +132,6 @@ function AttachDialog({ report: { id, title, source }, close }: { report: Report
     >
       <NativeSelect
         label={t('reports.own.reply')}
-        description={chosen !== '' && t('reports.own.replaces')}
         value={chosen}
         data={[
           { value: '', label: t('reports.own.write') },

@@ -121,7 +121,6 @@ export default {
       download: 'Download the filled form',
       again: 'Correct the figures',
       attach: 'Attach to the reply',
-      replaces: 'This replaces the draft’s file of the same name.',
       attachDo: 'Attach',
       reply: 'Reply',
       write: 'Draft a new one',

@@ -98,7 +98,6 @@ export const reportsTexts = defineTexts({
       download: 'Tải biểu đã điền',
       again: 'Sửa số liệu',
       attach: 'Đính kèm vào văn bản trả lời',
-      replaces: 'Tệp cùng tên trong dự thảo sẽ được thay bằng bản này.',
       attachDo: 'Đính kèm',
       reply: 'Văn bản trả lời',
       write: 'Soạn văn bản mới',
