@@ -114,6 +114,12 @@ it.each([
   expect(screen.getByText('quá hạn 12 giờ làm việc')).toBeDefined()
 })
 
+it('says that an urgent term of 0 leaves urgent work its usual term', async () => {
+  const values = [value('GioXong', 56), value('GioKhan', 0)]
+  await open(terms, { inForce: answering({ register: 'terms', whole: false, values, coming: [] }) })
+  expect(await screen.findByText('Như việc thường')).toBeDefined()
+})
+
 it("asks for each criterion's points by its name, and stores them as one text", async () => {
   const create = vi.fn<FakeApi['create']>(() => Promise.resolve(boat()))
   const rules = register('score_rules', [field('DiemChung', 'text', 'Điểm tối đa')])

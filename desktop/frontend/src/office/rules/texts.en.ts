@@ -132,6 +132,7 @@ export default {
     notSet: 'Not set',
     none: 'None',
     noTerm: 'No term',
+    asUsual: 'As for ordinary work',
     allRegisters: 'All registers',
     exceptions: 'Show {{n}} more for single categories',
     sources: 'Basis',

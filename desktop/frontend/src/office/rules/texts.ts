@@ -99,6 +99,7 @@ export const rulesTexts = defineTexts({
     notSet: 'Chưa đặt',
     none: 'Không có',
     noTerm: 'Không đặt hạn',
+    asUsual: 'Như việc thường',
     allRegisters: 'Mọi sổ',
     exceptions: 'Hiện {{n}} mức riêng theo lĩnh vực',
     sources: 'Căn cứ',

@@ -80,7 +80,7 @@ export function useValueWords({ schema, collection }: CollectionProps) {
     if (typeof of.value !== 'number') return plain(field, of.value)
     const n = showDecimal(of.value, language)
     const amount = amounts.get(of.field)
-    if (amount === 'hours' && of.value === 0 && of.field !== 'GioKhan') return t('inForce.noTerm')
+    if (amount === 'hours' && of.value === 0) return t(of.field === 'GioKhan' ? 'inForce.asUsual' : 'inForce.noTerm')
     const days = wholeDays(of.value, weeks)
     if (days !== null && (amount === 'hours' || amount === 'before' || amount === 'after'))
       return t(`inForce.inDays.${amount}`, { n: days })
