@@ -114,7 +114,7 @@ func TestASumOfChannelsIncludesTheUnknownPartUpToTheCentre(t *testing.T) {
 	}
 	file := testkit.Must(excelize.OpenReader(bytes.NewReader(testkit.Must(page.Workbook()))))
 	style := testkit.Must(file.GetStyle(testkit.Must(file.GetCellStyle(stock.Sheet, "C7"))))
-	if formula := testkit.Must(file.GetCellFormula(stock.Sheet, "C7")); formula != "SUM(D7:E7)+4" ||
+	if formula := testkit.Must(file.GetCellFormula(stock.Sheet, "C7")); formula != `SUM(D7:E7)+4+N("chưa rõ")` ||
 		!strings.HasSuffix(*style.CustomNumFmt, `" (chưa rõ: 4)"`) {
 		t.Errorf("the workbook has %s in the format %s", formula, *style.CustomNumFmt)
 	}

@@ -86,6 +86,7 @@ func (f *Form) newBook(v Values, summedUp ...*Table) (*Book, error) {
 	if err != nil {
 		return nil, err
 	}
+	dropMarks(file)
 	b := f.bookWithoutFile(v, summedUp...)
 	b.file = file
 	for _, s := range f.sheets {

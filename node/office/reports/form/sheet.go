@@ -219,6 +219,7 @@ func (r *reader) cell(sheet string, row, col int, text string) (c *cell, err err
 	if r.formulaBytes <= r.limits.most(formulaQuota) {
 		c.formula, err = r.file.GetCellFormula(sheet, at)
 		r.formulaBytes += len(c.formula)
+		c.formula = undividedTerms.ReplaceAllString(c.formula, "")
 	}
 	return c, err
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
 // This file puts records that fit no cell into the formulas that add up all the cells in which they could be. So a
@@ -89,10 +91,10 @@ func (u undivider) complete(r Ref) *reading {
 		u.readTerm(got, e, r, +1)
 	}
 	if n := u.takeWhole(got.added, r, atLeast); n > 0 {
-		u.formulas[r], got.included = fmt.Sprintf("%s+%d", u.formulas[r], n), got.included+n
+		u.formulas[r], got.included = u.formulas[r]+undividedTerm('+', n), got.included+n
 	}
 	if n := u.takeWhole(got.subtracted, r, eitherWay); n > 0 {
-		u.formulas[r] = fmt.Sprintf("%s-%d", u.formulas[r], n)
+		u.formulas[r] += undividedTerm('-', n)
 	}
 	if _, isNumber := u.shown[r].(float64); got.isDerived && (isNumber || u.hidesSum(r)) {
 		u.leastGaps[r] = eitherWay
@@ -103,6 +105,12 @@ func (u undivider) complete(r Ref) *reading {
 	u.undivided[r], u.read[r] = got.included, got
 	return got
 }
+
+// undividedTerm ends a formula with a number of records. The label counts as 0. It tells the term from a template's own
+// numbers when a filled report serves as the next template.
+func undividedTerm(sign rune, n int64) string { return fmt.Sprintf(`%c%d+N("chưa rõ")`, sign, n) }
+
+var undividedTerms = lazyregexp.New(`[+-]\d+\+N\("chưa rõ"\)`)
 
 // hidesSum reports whether a formula is blank in place of a number from the cells, as IF(B2+C2=0,"",B2+C2) can be.
 func (u undivider) hidesSum(r Ref) bool {
@@ -196,6 +204,8 @@ func (a *adder) undividedOf() (all []Undivided) {
 // UndividedIn returns how many records a sum includes that are in none of the cells which it adds up.
 func (b *Book) UndividedIn(r Ref) int64 { return b.undivided[r] }
 
+const undividedMark = " (chưa rõ: "
+
 // formatUndivided makes each such sum show them beside its number.
 func (b *Book) formatUndivided() {
 	for r, n := range b.undivided {
@@ -206,7 +216,7 @@ func (b *Book) formatUndivided() {
 		if b.isMarked(r) {
 			format, _, _ = strings.Cut(*b.gaps[r].format(format), ";")
 		}
-		format = fmt.Sprintf(`%s" (chưa rõ: %d)"`, format, n)
+		format = fmt.Sprintf(`%s"%s%d)"`, format, undividedMark, n)
 		b.restyle(r, func(s *excelize.Style) {
 			s.CustomNumFmt, s.DecimalPlaces, s.Alignment.ShrinkToFit, s.Alignment.WrapText = &format, nil, true, false
 		})

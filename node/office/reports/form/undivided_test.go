@@ -1,8 +1,12 @@
 package form_test
 
 import (
+	"bytes"
+	"strings"
 	"testing"
 	"time"
+
+	"github.com/xuri/excelize/v2"
 
 	"github.com/vungxa/vungxa/node/office/reports/form"
 	"github.com/vungxa/vungxa/node/office/reports/stock"
@@ -46,6 +50,27 @@ func TestUndividedRecordsFollowTheirCommunesRowIntoATotal(t *testing.T) {
 	for cell, want := range map[string]string{"D2": "3", "D2+1": "13", "D2+2": "16"} {
 		if got := book.Text(testkit.Must(form.ParseRef(cell))); got != want {
 			t.Errorf("%s: got %q, want %q", cell, got, want)
+		}
+	}
+}
+
+func TestAFilledReportServesAsATemplateWithoutItsUndividedRecords(t *testing.T) {
+	sketch := "!Lĩnh vực|Một|Hai|Cộng|Còn lại|Thêm\n|Hộ tịch|||=B2+C2|=90-B2-C2|=B2+C2+5\n|Đất đai|||x|x|x"
+	f, values := testkit.Must(form.Read(testkit.Must(stock.Bytes(sketch)), nil)), testkit.Must(form.Decode("B2=1|C2=2"))
+	for _, inexact := range []bool{false, true} {
+		filled, records := testkit.Must(f.Fill("", time.Time{}, values)), undividedIn(30, "B2", "C2")
+		records.Inexact = inexact
+		filled.AddUndivided([]form.Undivided{records})
+		next := testkit.Must(testkit.Must(form.Read(testkit.Must(filled.Bytes()), nil)).Fill("", time.Time{}, values))
+		file := testkit.Must(excelize.OpenReader(bytes.NewReader(testkit.Must(next.Bytes()))))
+		for cell, want := range map[string]string{"D2": "3", "E2": "87", "F2": "8"} {
+			if got := next.Text(testkit.Must(form.ParseRef(cell))); got != want {
+				t.Errorf("%s: got %q, want %q", cell, got, want)
+			}
+			style := testkit.Must(file.GetStyle(testkit.Must(file.GetCellStyle(stock.Sheet, cell))))
+			if format := style.CustomNumFmt; format != nil && strings.Contains(*format, "chưa") {
+				t.Errorf("%s keeps the format %s", cell, *format)
+			}
 		}
 	}
 }

@@ -62,6 +62,18 @@ func (b *Book) Bytes() ([]byte, error) {
 	return b.correctParts(out.Bytes())
 }
 
+// dropMarks takes out of the number formats what an earlier report said about its numbers, if that is the template.
+func dropMarks(file *excelize.File) {
+	if file.Styles == nil || file.Styles.NumFmts == nil {
+		return
+	}
+	for _, format := range file.Styles.NumFmts.NumFmt {
+		if code := format.FormatCode; strings.Contains(code, notCounted) || strings.Contains(code, undividedMark) {
+			format.FormatCode = cmp.Or(literals.ReplaceAllString(code, ""), "General")
+		}
+	}
+}
+
 // SetFootnotes writes lines under the first visible sheet, and leaves room above them for signatures.
 func (b *Book) SetFootnotes(lines []string) {
 	const room = 5
