@@ -107,6 +107,7 @@ type Person struct {
 	status    households.Status
 	household households.ID
 	isHead    bool
+	isSpouse  bool // of the head
 }
 
 // Covers reports whether the people of a register can be merged: residents, and those who come to the office.
@@ -129,6 +130,7 @@ func PersonIn(c *schema.Collection, id crdt.RecordID, values map[string]any) (Pe
 	if p.IsResident() {
 		r := households.ResidentOf(id, values)
 		p.status, p.household, p.isHead = r.Status, r.Household, r.Relation == households.RelationHead
+		p.isSpouse = namesSpouse(r.Relation)
 	}
 	if born, ok := c.Field(person.Born); ok && p.Born == "" {
 		if year, known := fields.Number(born.Year).Lookup(values); known {

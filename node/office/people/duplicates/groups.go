@@ -24,7 +24,7 @@ type Groups struct {
 	nameless  *Groups // as if every resident had lost her details
 
 	homes    map[households.ID]households.ID   // of the merged households
-	mayEmpty map[households.ID][]households.ID // those that merge only once nobody is left, and what their members head
+	mayEmpty map[households.ID][]households.ID // those that merge only once nobody is left, and what their spouses head
 	stayers  map[households.ID]bool            // the residents who are left in those
 }
 

@@ -3,6 +3,8 @@ package duplicates
 import (
 	"maps"
 	"slices"
+	"strings"
+	"unicode"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/office/people/households"
@@ -52,11 +54,12 @@ func (r atHome) EachRecord(collection string, f func(households.ID, int64, map[s
 	})
 }
 
-// joinHouseholds merges a household into another that one of its members heads, if its own head counts there too or
-// nobody is left in it. So those who move in with another family, or set up their own, take no poverty class along.
+// joinHouseholds merges a household into another that one of its members heads, if its own head counts there too, or
+// if that member is the head's spouse and nobody is left. So those who move in with another family, or set up their
+// own, take no poverty class along.
 func (g *Groups) joinHouseholds(from households.Reader) error {
 	g.homes, g.mayEmpty = map[households.ID]households.ID{}, map[households.ID][]households.ID{}
-	headGoesTo := map[households.ID]households.ID{}
+	headGoesTo, headedByMember := map[households.ID]households.ID{}, map[[2]households.ID]bool{}
 	for _, members := range g.merged {
 		for _, m := range members {
 			if m.status != households.Present || m.Deleted || m.household == (households.ID{}) {
@@ -69,16 +72,21 @@ func (g *Groups) joinHouseholds(from households.Reader) error {
 			if m.isHead {
 				headGoesTo[m.household] = now.household
 			}
-			if now.isHead && !slices.Contains(g.mayEmpty[m.household], now.household) {
+			if now.isHead {
+				headedByMember[[2]households.ID{m.household, now.household}] = true
+			}
+			if now.isHead && m.isSpouse && !slices.Contains(g.mayEmpty[m.household], now.household) {
 				g.mayEmpty[m.household] = append(g.mayEmpty[m.household], now.household)
 			}
 		}
 	}
-	for old, homes := range g.mayEmpty {
-		if slices.Contains(homes, headGoesTo[old]) {
-			homes = []households.ID{headGoesTo[old]}
+	for old, home := range headGoesTo {
+		if headedByMember[[2]households.ID{old, home}] {
+			g.homes[old] = home
 			delete(g.mayEmpty, old)
 		}
+	}
+	for old, homes := range g.mayEmpty {
 		if len(homes) == 1 {
 			g.homes[old] = homes[0]
 		}
@@ -93,6 +101,12 @@ func (g *Groups) joinHouseholds(from households.Reader) error {
 			delete(g.homes, r.Household)
 		}
 	})
+}
+
+// namesSpouse reports whether a relation to the head begins with the word for a wife or a husband.
+func namesSpouse(relation string) bool {
+	words := strings.FieldsFunc(strings.ToLower(relation), func(r rune) bool { return !unicode.IsLetter(r) })
+	return len(words) > 0 && slices.Contains([]string{"vợ", "chồng", "vo", "chong"}, words[0])
 }
 
 // changesHomes reports whether a changed record may have left a household empty, or moved into an empty one.

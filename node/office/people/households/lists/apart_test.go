@@ -230,6 +230,21 @@ func TestAWidowKeepsHerClassOnceNobodyIsLeftInTheOldHousehold(t *testing.T) {
 	a.wantTally(tally{1, 1, 1})
 }
 
+func TestASonWithHisOwnHouseholdTakesNoClassFromHisParentsEmptyOne(t *testing.T) {
+	world := testkit.NewWorld(t)
+	a, b := officeOn(t, world.Box("00001")), officeOn(t, world.Laptop("00001"))
+	a.take(list("2026-12-01", heading+"Lò Văn Inh|Chủ hộ|02/03/1954||Đông\nLò Văn Sơn|Con|06/07/1980||Đông"))
+	a.take(list("2026-12-02", poorHusband))
+	b.take(list("2026-12-10", heading+"Lò Văn Sơn|Chủ hộ|06/07/1980||Đông"))
+	world.Sync(a.Node, b.Node)
+	testkit.Check(t, a.answer(a.questions()[0], "same"))
+	father := a.resident("Lò Văn Inh")
+	a.Edit(households.Residents, father.ID, map[string]any{households.FieldStatus: "died"})
+	if testkit.Must(a.Duplicates.Groups()).Home(father.Household) != father.Household {
+		t.Error("the father's poverty reviews count for the son's household")
+	}
+}
+
 func TestADifferenceBetweenListsIsAskedAboutByItself(t *testing.T) {
 	const on = "Lò Thị Ón|Con|25/03/1990|099190000001|Đông"
 	for name, c := range map[string]struct {
