@@ -149,14 +149,17 @@ func (r *register) keep(ctx context.Context, caller route.Caller, kept, removed 
 	if err != nil {
 		return err
 	}
+	inherited := r.inherited(kept, removed)
+	if err := r.inheritEdits(inherited, kept, removed); err != nil {
+		return err
+	}
+	if err := r.saveFiles(ctx, caller, kept, inherited); err != nil {
+		return err
+	}
 	for batch := range slices.Chunk(moves, crdt.MaxRecords) {
 		if err := save(ctx, caller, batch); err != nil {
 			return err
 		}
-	}
-	inherited := r.inherited(kept, removed)
-	if err := r.inheritEdits(inherited, kept, removed); err != nil {
-		return err
 	}
 	last := []engine.Change{
 		{Collection: r.ID, Record: &kept.ID, Seen: kept.Version, Values: inherited},
@@ -166,6 +169,18 @@ func (r *register) keep(ctx context.Context, caller route.Caller, kept, removed 
 		last = append(last, engine.Change{Collection: r.ID, Record: &removed.ID, Seen: removed.Version, Delete: true})
 	}
 	return save(ctx, caller, last)
+}
+
+// saveFiles takes the files out of the inherited values and saves them, so that their limit refuses a merge before any
+// link has moved.
+func (r *register) saveFiles(ctx context.Context, caller route.Caller, kept twin, inherited map[string]any) error {
+	f, hasFiles := r.Kept(schema.KeeperFiles)
+	if !hasFiles || inherited[f.Name] == nil {
+		return nil
+	}
+	files := map[string]any{f.Name: inherited[f.Name]}
+	delete(inherited, f.Name)
+	return save(ctx, caller, []engine.Change{{Collection: r.ID, Record: &kept.ID, Seen: kept.Version, Values: files}})
 }
 
 // moves returns the changes to the records that name the removed one, unless the officer may not make one of them.

@@ -102,6 +102,26 @@ func TestPaperRegisteredOnTwoMachinesKeepsFilesAndTasks(t *testing.T) {
 	testkit.Equal(t, "the task's document", b.value("tasks", task, "TuVanBan"), x.String())
 }
 
+func TestAMergeWithTooManyFilesMovesNoLink(t *testing.T) {
+	a, b, sync := office(t)
+	var ours, theirs []string
+	for i := range 129 {
+		ours = append(ours, schema.File{Hash: [32]byte{1, byte(i)}, Size: 9, Type: "image/png", Name: "a"}.Item())
+		theirs = append(theirs, schema.File{Hash: [32]byte{2, byte(i)}, Size: 9, Type: "image/png", Name: "b"}.Item())
+	}
+	x, y := a.Create("documents", paper), b.Create("documents", with(paper, values{"TrichYeu": "Chống rét"}))
+	for n := 43; n <= len(ours); n += 43 {
+		a.Edit("documents", x, values{"TepDinhKem": ours[:n]})
+		b.Edit("documents", y, values{"TepDinhKem": theirs[:n]})
+	}
+	task := b.Create("tasks", values{"NoiDung": "Che chuồng", "TuVanBan": y.String()})
+	sync(1)
+	testkit.Refused(t, "the merge", a.choose(x.String()), node.TooLarge)
+	if a.value("tasks", task, "TuVanBan") != y.String() {
+		t.Error("the task has moved to the other document")
+	}
+}
+
 func TestHamletAddedOnTwoMachinesKeepsItsRecords(t *testing.T) {
 	a, b, sync := office(t)
 	x := a.Create("hamlets", values{"Ten": "Nà Pò", "SoHo": int64(40)})
