@@ -15,6 +15,7 @@ import (
 	"fmt"
 	"io"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/fxamacker/cbor/v2"
@@ -225,12 +226,20 @@ func Raw(pack *schema.Pack, raw []byte, tell func(Entry) error, skip func(error)
 		Pack: fmt.Sprintf("%s/%d", e.Pack.ID, e.Pack.Version), Ops: make([]Op, len(e.Ops)),
 	}
 	for i := range e.Ops {
-		out.Ops[i] = op(pack, &e.Ops[i])
+		out.Ops[i] = op(pack, e.Log.Scope, &e.Ops[i])
 	}
 	return tell(out)
 }
 
-func op(pack *schema.Pack, o *crdt.Op) Op {
+// isWithheld reports whether a server holds a collection only as an office's safe copy. One that it doesn't know may be
+// confidential in the office's later release.
+func isWithheld(pack *schema.Pack, scope crdt.Scope, collection string) bool {
+	_, known := pack.Collection(collection)
+	isServer := len(pack.SafeCopies) > 0
+	return pack.IsSafeCopy(collection) || isServer && !known && strings.HasPrefix(string(scope), "c/")
+}
+
+func op(pack *schema.Pack, scope crdt.Scope, o *crdt.Op) Op {
 	name, field := fieldOf(pack, o.Collection, o.Field)
 	out := Op{
 		Collection: o.Collection, Record: o.Record.ID().String(), Field: name, Kind: "assign",
@@ -239,7 +248,7 @@ func op(pack *schema.Pack, o *crdt.Op) Op {
 	if o.Kind == crdt.Set {
 		out.Kind, out.Element, out.Value = "set", value(o.Elem, nil), value(o.Value, nil)
 	}
-	if pack.IsSafeCopy(o.Collection) {
+	if isWithheld(pack, scope, o.Collection) {
 		out.Element, out.Value, out.Withheld = nil, nil, true
 	}
 	for _, p := range o.Over {

@@ -98,3 +98,18 @@ func TestLinesWritesOneReadableLineForEachValue(t *testing.T) {
 	testkit.Check(t, dump.Lines[string](&out)("<Xã>\n&"))
 	testkit.Equal(t, "the line", out.String(), `"<Xã>\n&"`+"\n")
 }
+
+func TestAServerWithholdsWhatAnOfficeSavedInARegisterThatItDoesNotKnow(t *testing.T) {
+	_, box := newBox(t)
+	box.Create("petitions", map[string]any{"NoiDung": "A"})
+	pack := testkit.Pack(t).ForProvince()
+	if op := entries(t, box, pack)[0].Ops[0]; op.Withheld {
+		t.Errorf("a known register is withheld: %v", op)
+	}
+	pack = &schema.Pack{SafeCopies: pack.SafeCopies}
+	for _, op := range entries(t, box, pack)[0].Ops {
+		if !op.Withheld || op.Value != nil {
+			t.Errorf("an unknown register is dumped: %v", op)
+		}
+	}
+}
