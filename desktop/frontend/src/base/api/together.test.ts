@@ -72,3 +72,18 @@ it('tells each read that the session has ended', async () => {
   expect(new Set(await outcomes(read(6)))).toEqual(new Set(['unauthenticated']))
   expect(onSignedOut).toHaveBeenCalled()
 })
+
+it('ends a read that nobody waits for, and the request once nobody waits for any', async () => {
+  const { readable, writable } = new TransformStream<Uint8Array, Uint8Array>()
+  const { api, requests } = nodeWith(() => new Response(readable))
+  const stops = Array.from({ length: 6 }, () => new AbortController())
+  const calls = stops.map(({ signal }) => outcomes([api.search('boats', { limit: 1 }, signal)]))
+  await writable.getWriter().write(new TextEncoder().encode(event(0, 200, {})))
+  await calls[0]
+  stops[1]?.abort()
+  await calls[1]
+  expect(requests[0]?.signal.aborted).toBe(false)
+  for (const stop of stops.slice(2)) stop.abort()
+  await Promise.all(calls)
+  expect(requests[0]?.signal.aborted).toBe(true)
+})

@@ -41,11 +41,26 @@ async function sendAll(fetch: Fetch, reads: Read[]) {
   const headers = new Headers(own)
   headers.set('Content-Type', 'application/json')
   const body = JSON.stringify({ reads: await Promise.all(reads.map(describe)) })
-  const response = await fetch(new Request(new URL('/api/v0/reads', url), { method: 'POST', headers, body }))
+  const awaited = new Set(reads)
+  const stop = new AbortController()
+  for (const read of reads) {
+    const { signal } = read.request
+    const leave = () => {
+      read.reject(signal.reason)
+      if (awaited.delete(read) && awaited.size === 0) stop.abort() // The node stops, and the connection is free.
+    }
+    if (signal.aborted) leave()
+    else signal.addEventListener('abort', leave)
+  }
+  const init = { method: 'POST', headers, body, signal: stop.signal }
+  const response = await fetch(new Request(new URL('/api/v0/reads', url), init))
   if (!response.ok || response.body === null) return reads.forEach(({ resolve }) => resolve(response.clone()))
   const push = createEventParser(({ name, data }) => {
     const [index = -1, status = 0] = name.split(' ').map(Number)
-    reads[index]?.resolve(new Response(data === '' ? null : data, { status }))
+    const read = reads[index]
+    if (read === undefined) return
+    read.resolve(new Response(data === '' ? null : data, { status }))
+    awaited.delete(read)
   })
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader()
   for (let read = await reader.read(); !read.done; read = await reader.read()) push(read.value)
