@@ -26,6 +26,8 @@ import { type ProvinceCommune, type ProvinceCommunes, provinceCalls } from './ca
 import { handbackPaths } from './restore/paths'
 import { provinceTexts } from './texts'
 
+const isUdp = (port: string) => port.startsWith('udp/')
+
 /** Who joins while the page is open shows within seconds. */
 const lookMs = 3_000
 
@@ -146,7 +148,10 @@ function Communes({ province }: { province: ProvinceCommunes }) {
             </Button>
           )}
         </div>
-        <p className={css.soft}>{t('invite.firewall', { ports: province.ports.join(', ') })}</p>
+        <p className={css.soft}>
+          {t('invite.firewall', { ports: province.ports.filter((port) => !isUdp(port)).join(', ') })}
+          {province.ports.filter(isUdp).map((port) => ` ${t('invite.thinPort', { port })}`)}
+        </p>
       </Card>
       <div className={css.bar}>
         <TextInput

@@ -46,6 +46,12 @@ it('certifies who waits by one passphrase, and invites by a printed letter', asy
   expect(invite).toHaveBeenCalledWith({ communes: ['Xã Yên Thổ'], days: 30, address: '10.0.0.1' })
 })
 
+it('names the UDP port as optional', async () => {
+  const ports = ['tcp/8740', 'udp/8740', 'tcp/8741']
+  await draw(<CommunesPage />, { api: fakeApi({ province: () => Promise.resolve({ ...province, ports }) }) })
+  expect(await screen.findByText(/phải mở các cổng: tcp\/8740, tcp\/8741\. Không bắt buộc: mở udp\/8740/)).toBeDefined()
+})
+
 it('says that a forgotten office waits to be taken back, and not that it was never invited', async () => {
   const communes = [...province.communes, { ...commune('Xã Cô Ba', 'uninvited'), forgotten: true }]
   await draw(<CommunesPage />, { api: fakeApi({ province: () => Promise.resolve({ ...province, communes }) }) })

@@ -45,6 +45,7 @@ export default {
     lost: 'Lost machine…',
     copied: 'Another machine came with this code (times: {{n}}): it may have been copied.',
     firewall: 'The firewall has to let these ports in: {{ports}}.',
+    thinPort: 'Optional: open {{port}}, so that communes with a slow link sync sooner.',
     waiting: 'Offices that wait to be certified: {{n}}',
     requests: 'Requests to join on the USB drive that is plugged in: {{n}}',
     waitingHow:

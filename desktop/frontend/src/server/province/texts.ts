@@ -40,6 +40,7 @@ export const provinceTexts = defineTexts({
     lost: 'Máy hỏng hoặc mất…',
     copied: 'Có máy khác dùng lại mã này {{n}} lần: mã có thể đã bị chép.',
     firewall: 'Tường lửa phải mở các cổng: {{ports}}.',
+    thinPort: 'Không bắt buộc: mở {{port}} để các xã có đường truyền chậm đồng bộ nhanh hơn.',
     waiting: '{{n}} văn phòng đang chờ chứng nhận',
     requests: 'USB đang cắm có {{n}} yêu cầu tham gia',
     waitingHow:
