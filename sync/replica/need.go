@@ -101,13 +101,9 @@ type Carrier interface {
 	Accept(ctx context.Context) (Conn, error)
 }
 
-// A carrier that can't tell in Dial whether the peer is there, as over UDP, returns these from the first ReadFrame.
-var (
-	// ErrNoAnswer makes the call count as failed, as an error of Dial does.
-	ErrNoAnswer = errors.New("the call was not answered")
-	// ErrOtherWay has the peer called again at once, because the carrier has another way left.
-	ErrOtherWay = errors.New("the call was not answered, and another way is next")
-)
+// ErrOtherWay has the peer called again at once, because the carrier has another way left. A carrier that can't tell in
+// Dial whether the peer is there, as over UDP, returns it from the first ReadFrame.
+var ErrOtherWay = errors.New("the call was not answered, and another way is next")
 
 // Conn carries frames of at most reconcile.MaxFrame bytes, whole and in order.
 // One goroutine reads while another writes.

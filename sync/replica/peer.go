@@ -206,7 +206,7 @@ func (r *Replica) call(ctx context.Context, p *peer) {
 	if err == nil {
 		cancel(nil)
 		// A call over UDP fails only now.
-		if err := r.hold(ctx, p, conn); errors.Is(err, errSilent) || errors.Is(err, ErrNoAnswer) {
+		if err := r.hold(ctx, p, conn); errors.Is(err, errSilent) {
 			r.unanswered(p, began, err)
 		}
 		return

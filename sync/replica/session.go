@@ -99,8 +99,6 @@ func (r *Replica) hold(ctx context.Context, p *peer, conn Conn) error {
 	case ctx.Err() != nil:
 		r.note(p, false, whyLost, fmt.Sprint(context.Cause(ctx)))
 	case errors.Is(err, ErrOtherWay):
-	case errors.Is(err, ErrNoAnswer):
-		r.failed(p, whyMissed, err)
 	case stuck:
 		r.failed(p, whyStuck, err)
 	case errors.As(err, &refusal) && refusal.Code == reconcile.Budget:

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"crypto/sha256"
+	"io"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -176,7 +177,7 @@ func (m *muteCarrier) Dial(ctx context.Context, address string, key ed25519.Publ
 func (m *muteCarrier) ReadFrame() ([]byte, error) { return nil, m.err }
 
 func TestUnansweredCallIsRepeatedAtOnceOnlyIfAnotherWayIsLeft(t *testing.T) {
-	for err, atOnce := range map[error]bool{replica.ErrOtherWay: true, replica.ErrNoAnswer: false} {
+	for err, atOnce := range map[error]bool{replica.ErrOtherWay: true, io.ErrUnexpectedEOF: false} {
 		synctest.Test(t, func(t *testing.T) {
 			_, laptop, box, _ := office(t)
 			var paced atomic.Bool
@@ -186,7 +187,7 @@ func TestUnansweredCallIsRepeatedAtOnceOnlyIfAnotherWayIsLeft(t *testing.T) {
 			}
 			start(box, laptop)
 			time.Sleep(400 * time.Millisecond)
-			if state := laptop.state(box); state.Connected != atOnce || paced.Load() == atOnce {
+			if state := laptop.state(box); state.Connected != atOnce || paced.Load() {
 				t.Errorf("after %q: %+v; counted as unanswered: %v", err, state, paced.Load())
 			}
 			halt(laptop, box)

@@ -58,7 +58,9 @@ type Config struct {
 	Lines func() []Line
 	// Named reports whether a text names the device with these claims.
 	Named func(text string, c identity.Claims) bool
-	Log   *slog.Logger
+	// Summon, unless nil, prepares the connection with a neighbour before a tunnel is relayed to it.
+	Summon func(context.Context, ed25519.PublicKey)
+	Log    *slog.Logger
 }
 
 // Line is a neighbouring device through which a tunnel may be opened.
@@ -315,6 +317,9 @@ func (v *Visits) pass(c net.Conn, to Line, q call) error {
 	q.Passes--
 	ctx, cancel := context.WithTimeout(v.ctx, patience)
 	defer cancel()
+	if v.Summon != nil {
+		v.Summon(ctx, to.Key)
+	}
 	next, err := v.Host.DialPage(ctx, to.Address, to.Key)
 	if err != nil {
 		return errors.Join(err, write(c, answer{Format: format}))

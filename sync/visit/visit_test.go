@@ -1,6 +1,8 @@
 package visit
 
 import (
+	"context"
+	"crypto/ed25519"
 	"crypto/sha256"
 	"errors"
 	"io"
@@ -133,6 +135,22 @@ func TestWhoSeesAPage(t *testing.T) {
 		if err := talk(conn, at); err != nil {
 			t.Errorf("%s to %s: %v", c.from, c.to, err)
 		}
+	}
+}
+
+func TestRelaySummonsOnlyATargetThatMayBeVisited(t *testing.T) {
+	all := province(t, map[string][]crdt.Scope{"one": {"c/1"}, "two": {"c/2"}, "admin": {"p/04"}})
+	summoned := make(chan ed25519.PublicKey, 4)
+	all["hub"].Summon = func(_ context.Context, key ed25519.PublicKey) { summoned <- key }
+	if _, _, err := all["one"].Dial(t.Context(), "two"); !errors.Is(err, ErrNobody) || len(summoned) != 0 {
+		t.Errorf("another office gets %v, and %d are summoned", err, len(summoned))
+	}
+	conn, _, err := all["admin"].Dial(t.Context(), "two")
+	if err == nil {
+		err = talk(conn, all["two"])
+	}
+	if err != nil || len(summoned) != 1 || !(<-summoned).Equal(identity.Public(all["two"].key.Peer)) {
+		t.Errorf("the target isn't summoned once: %v", err)
 	}
 }
 

@@ -149,6 +149,13 @@ func TestSlowOfficeCallsAnHTTPSProvinceOverTheThinLinkUnlessUDPIsDropped(t *test
 	}
 	wantWays("during a visit", connections.WebSocket, connections.Thin)
 
+	restart()
+	wantWays("before the office visits", connections.Thin, connections.Thin)
+	if _, err := office.Visit(t.Context(), testkit.Must(datadir.ReadDevice(provinceDir)).String()); err != nil {
+		t.Errorf("the office can't open the province's page: %v", err)
+	}
+	wantWays("during the office's visit", connections.WebSocket, connections.Thin)
+
 	front.dropsUDP.Store(true)
 	restart()
 	wantWays("when UDP is dropped", connections.WebSocket, connections.WebSocket)

@@ -132,7 +132,7 @@ func (d *Daemon) Addresses(ctx context.Context, r addresses.AddressRequest) (add
 	return d.addressServer().Do(ctx, r)
 }
 
-// summon has a peer that is connected over the thin link call by TCP.
+// summon replaces a thin connection with a peer by TCP.
 func (d *Daemon) summon(ctx context.Context, peer ed25519.PublicKey) {
 	if d.routing.chooser != nil {
 		d.routing.chooser.Summon(ctx, peer)

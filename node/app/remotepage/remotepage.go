@@ -46,7 +46,7 @@ type Config struct {
 	API func() api.Config
 	// Shutdown stops a server, and lets the requests that are under way finish.
 	Shutdown func(*http.Server) error
-	// Summon has a peer that is connected over the thin link, which carries no pages, call by TCP.
+	// Summon replaces a connection over the thin link, which carries no pages, with one by TCP.
 	Summon func(context.Context, ed25519.PublicKey)
 	Log    *slog.Logger
 }
@@ -83,7 +83,7 @@ func (s *Service) Part() part.Part {
 func (s *Service) open() (err error) {
 	s.tunnels, err = visit.New(visit.Config{
 		Host: s.cfg.Host(), Directory: s.cfg.Directory, Certificate: s.cfg.Certificate,
-		Lines: s.routesToPeers, Named: discovery.IsNamed, Log: s.cfg.Log,
+		Lines: s.routesToPeers, Named: discovery.IsNamed, Summon: s.cfg.Summon, Log: s.cfg.Log,
 	})
 	if err != nil {
 		return err

@@ -170,8 +170,13 @@ func TestOfficeOnTheThinLinkWaitsForAllFastWaysOnlyOnce(t *testing.T) {
 		call := func() string {
 			tcp.dialled = nil
 			began := time.Now()
-			conn := testkit.Must(o.carrier(tcp, udp).Dial(t.Context(), "old:8740", key)) // A new one is in a hurry.
-			check(t, conn.Close())
+			conn, err := o.carrier(tcp, udp).Dial(t.Context(), "old:8740", key) // A new one is in a hurry.
+			if err == nil {
+				check(t, conn.Close())
+			}
+			if (err == nil) != (tcp.answers != nil) {
+				t.Errorf("the call to %v ends with %v", tcp.dialled, err)
+			}
 			return fmt.Sprint(time.Since(began), tcp.dialled)
 		}
 		equal(t, "the first call", call(), "1m0s [https://new new:8740 old:8740]")

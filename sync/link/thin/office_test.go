@@ -3,6 +3,7 @@ package thin
 import (
 	"context"
 	"crypto/ecdh"
+	"errors"
 	"math/rand/v2"
 	"net/netip"
 	"slices"
@@ -21,6 +22,7 @@ type shaped struct {
 	*wireless
 	line      *line.Line
 	isDown    func(at time.Duration) bool
+	most      int // bytes in a datagram that passes; 0: any
 	latest    time.Duration
 	delivered chan struct{}
 	datagrams [][]byte // all that were sent
@@ -32,6 +34,9 @@ func (s *shaped) WriteToUDPAddrPort(b []byte, to netip.AddrPort) (int, error) {
 	now := time.Since(s.air.began)
 	f := inFlight{from: s.at, b: slices.Clone(b)}
 	s.sent, s.datagrams = s.sent+len(b)+headerBytes, append(s.datagrams, f.b)
+	if s.most > 0 && len(b) > s.most {
+		return len(b), nil
+	}
 	if at, fate := s.line.Send(now, len(b)+headerBytes); fate == line.Delivered && !s.isDown(at) {
 		s.latest = max(at, s.latest+time.Microsecond) // timers of one instant fire in any order
 		time.AfterFunc(s.latest-now, func() {
@@ -181,4 +186,32 @@ func (o *office) repeats() (n [2]int) {
 		s.datagrams = nil
 	}
 	return n
+}
+
+// The caller has to learn of such a path, so that it can take TCP instead.
+func TestCallerSeesAStallWhereOnlySmallDatagramsPass(t *testing.T) {
+	for side, within := range []time.Duration{3 * time.Minute, 7 * time.Minute} { // the limits in DESIGN.md
+		synctest.Test(t, func(t *testing.T) {
+			o := newOffice(t, line.Shape{}, 1, nil)
+			o.first()
+			o.box.socket.air.mu.Lock()
+			o.sockets[side].most = 1000
+			o.box.socket.air.mu.Unlock()
+			large := make([]byte, 5000)
+			_, err := rand.NewChaCha8([32]byte{}).Read(large)
+			must(t, err)
+			sender := []*station{o.box, o.hub}[side]
+			_, err = sender.node.SaveValue(scope, crdt.ClassRecords, large)
+			must(t, err)
+			sender.save(1)
+			began := time.Now()
+			for o.box.r.Peers()[0].Connected && time.Since(began) < time.Hour {
+				time.Sleep(100 * time.Millisecond)
+			}
+			err, took := o.box.r.Peers()[0].Err, time.Since(began)
+			if !errors.Is(err, ErrStalled) || took > within {
+				t.Errorf("side %d: the session ends after %s with %v", side, took, err)
+			}
+		})
+	}
 }

@@ -1,6 +1,7 @@
 // Package transport chooses how a node reaches a peer: by TCP, or by the thin UDP link. The thin link goes first where
-// the link has proved slow or lossy, and TCP elsewhere. Each is tried when the other fails. A connection moves to TCP
-// when it carries a fast transfer. The package also notices when a peer keeps refusing this machine.
+// the link has proved slow or lossy, and TCP elsewhere. Once a call has failed, both are tried side by side. A
+// connection moves to TCP when it carries a fast transfer. The package also notices when a peer keeps refusing this
+// machine.
 package transport
 
 import (
@@ -25,7 +26,9 @@ const ThinOnly = "thin/"
 const WayTimeout = 20 * time.Second
 
 const (
-	thinWait = 8 * time.Second // for the first frame; it allows for lost datagrams on a round trip of 1.5 s
+	// With a round trip of 1.5 s, these waits for the thin link's first frame allow for one lost call.
+	thinFirstWait = 5 * time.Second // before TCP is tried too
+	thinWait      = 8 * time.Second // beside TCP, or as long as TCP keeps trying
 
 	acceptBackoffMin = time.Second
 	acceptBackoffMax = 5 * time.Minute
@@ -62,7 +65,9 @@ type Chooser struct {
 // linkState is what is known of the link to one peer.
 type linkState struct {
 	Memory
-	thinMissed bool              // the thin link went first and was silent, so the next call is by TCP
+	thinMissed bool              // the thin link went first and was silent, so the next call tries both
+	thinBroke  bool              // the thin link answered and later stalled, so the next call is by TCP
+	leaveThin  func()            // moves this node's own call from the thin link to TCP; nil if it isn't there
 	failures   int               // calls by TCP that have failed since the peer last answered on either carrier
 	fastUntil  time.Time         // TCP goes first until then, after a fast transfer or at the peer's wish
 	moving     chan replica.Conn // gives the connection that is being made in the background; nil if none is
@@ -97,8 +102,8 @@ func (c *Chooser) update(peer ed25519.PublicKey, change func(*linkState)) (befor
 	return before
 }
 
-// Dial implements replica.Carrier. A call on the thin link always seems to succeed. If nothing arrives, its ReadFrame
-// fails with [replica.ErrOtherWay] or [replica.ErrNoAnswer].
+// Dial implements replica.Carrier. A call that goes over the thin link first always seems to succeed. If nothing
+// arrives, its ReadFrame fails with [replica.ErrOtherWay].
 func (c *Chooser) Dial(ctx context.Context, address string, peer ed25519.PublicKey) (replica.Conn, error) {
 	if at, only := strings.CutPrefix(address, ThinOnly); only {
 		return c.cfg.Thin.Dial(ctx, at, peer)
@@ -107,26 +112,28 @@ func (c *Chooser) Dial(ctx context.Context, address string, peer ed25519.PublicK
 		return conn, err
 	}
 	to := target{c, peer, address, c.cfg.ThinAddress(peer)}
-	state := c.update(peer, func(s *linkState) { s.thinMissed = false })
-	thinTried := state.thinMissed
-	if to.thinAt != "" && !thinTried && state.ThinFirst() && !c.cfg.Now().Before(state.fastUntil) {
-		if conn, err := to.dialThinFirst(ctx, state.failures == 0); err == nil {
+	state := c.update(peer, func(s *linkState) { s.thinMissed, s.thinBroke, s.leaveThin = false, false, nil })
+	switch {
+	case to.thinAt == "":
+	case state.thinMissed || state.failures > 0:
+		return to.dialBoth(ctx, state)
+	case state.ThinFirst() && !state.thinBroke && !c.cfg.Now().Before(state.fastUntil):
+		if conn, err := to.dialThinFirst(ctx); err == nil {
 			return conn, nil
 		}
-		thinTried = true
+		return to.dialBoth(ctx, state)
 	}
-	// Every other call may take as long as TCP needs, since the link may be very slow and drop UDP too.
-	conn, err := to.dialFast(ctx, state.failures%2 == 0 && state.SkipThin <= 0, false)
-	switch {
-	case err == nil && thinTried && state.failures == 0:
-		c.update(peer, func(s *linkState) { s.SkipThin = doubted })
-		fallthrough
-	case err == nil:
-		return to.watchFast(conn, thinTried), nil
-	case thinTried || to.thinAt == "" || ctx.Err() != nil:
+	conn, err := to.dialFast(ctx, true, false)
+	if state.thinBroke {
+		c.update(peer, func(s *linkState) { s.thinStalled(err == nil) })
+	}
+	if err != nil {
 		return nil, err
 	}
-	return to.dialThinLast(ctx, err)
+	if state.thinBroke {
+		to.preferFast(fastPause)
+	}
+	return to.watchFast(conn, false), nil
 }
 
 // target is a peer with its addresses. thinAt may be empty.
@@ -154,7 +161,9 @@ func (t target) dialFast(ctx context.Context, hurried, wasUp bool) (replica.Conn
 			s.failures = 0
 			s.fastConnected(t.cfg.Now().Sub(began), wasUp)
 		} else if !errors.Is(ctx.Err(), context.Canceled) {
-			if s.fastFailed(wasUp); !wasUp {
+			if wasUp {
+				s.Poor, s.SkipThin = proved, 0
+			} else {
 				s.failures++
 			}
 		}
@@ -162,53 +171,106 @@ func (t target) dialFast(ctx context.Context, hurried, wasUp bool) (replica.Conn
 	return conn, err
 }
 
-func (t target) dialThinFirst(ctx context.Context, wasUp bool) (replica.Conn, error) {
-	return t.dialThin(ctx, replica.ErrOtherWay, func(s *linkState, took time.Duration, err error) {
+func (t target) dialThinFirst(ctx context.Context) (replica.Conn, error) {
+	conn, err := t.dialThin(ctx, endsAfter(thinFirstWait), func(s *linkState, took time.Duration, err error) {
 		switch {
 		case err == nil:
-			s.thinAnswered(took, wasUp)
+			s.thinAnswered(took)
 		case errors.Is(err, io.EOF): // The peer has hung up, as Summon does. So UDP gets through.
 			s.fastUntil = t.cfg.Now().Add(fastPause)
 		default:
 			s.thinMissed = true
 		}
 	})
-}
-
-func (t target) dialThinLast(ctx context.Context, fastErr error) (replica.Conn, error) {
-	silence := errors.Join(fastErr, replica.ErrNoAnswer)
-	conn, err := t.dialThin(ctx, silence, func(s *linkState, _ time.Duration, err error) {
-		if err == nil {
-			s.Poor, s.fastUntil = max(s.Poor, suspected), time.Time{}
-		}
-	})
 	if err != nil {
-		return nil, errors.Join(fastErr, err)
+		return nil, err
 	}
-	return conn, nil
+	return t.watchThin(conn), nil
 }
 
-// dialThin returns a connection that fails with silence unless a frame arrives within thinWait. note is told which.
-func (t target) dialThin(
-	ctx context.Context, silence error, note func(s *linkState, took time.Duration, err error),
-) (replica.Conn, error) {
+// dialBoth calls over both carriers side by side, so that neither waits for the other, and returns the first to answer.
+// TCP has a head start, which is enough on a good link.
+func (t target) dialBoth(ctx context.Context, state linkState) (replica.Conn, error) {
+	calling, end := context.WithCancel(ctx)
+	defer end()
+	headStart, startThin := context.WithTimeout(calling, slowFastCall)
+	defer startThin()
+	if state.ThinFirst() {
+		startThin()
+	}
+	var thin replica.Conn
+	var thinErr error
+	thinEnded := make(chan struct{}) // closed when those two are set
+	go func() {
+		defer close(thinEnded)
+		if <-headStart.Done(); calling.Err() != nil {
+			return
+		}
+		if thin, thinErr = t.answeredThin(calling, (*linkState).thinWon); thinErr == nil {
+			end()
+		}
+	}()
+	enough := time.After(thinWait)
+	// Every other call may take as long as TCP needs, since the link may be very slow and drop UDP too.
+	fast, err := t.dialFast(calling, state.failures%2 == 0 && state.SkipThin <= 0, false)
+	if err != nil {
+		startThin()
+		select {
+		case <-thinEnded:
+		case <-enough:
+		}
+	}
+	end()
+	switch <-thinEnded; {
+	case err != nil && thin == nil:
+		return nil, errors.Join(err, thinErr)
+	case err != nil:
+		t.update(t.peer, func(s *linkState) { s.failures = 0 })
+		return thin, nil
+	case thin != nil:
+		_ = thin.Close() // The peer keeps the later one.
+	case state.failures == 0:
+		t.update(t.peer, func(s *linkState) { s.SkipThin = doubted })
+	}
+	return t.watchFast(fast, state.ThinFirst()), nil
+}
+
+// thinWon notes that the thin link has answered before TCP.
+func (s *linkState) thinWon(_ time.Duration, err error) {
+	switch {
+	case err != nil:
+	case s.Stalled && s.SkipThin > doubted: // It has answered before too, so the connection has to move to TCP.
+		s.Poor = suspected
+	default:
+		s.Poor, s.SkipThin, s.fastUntil = max(s.Poor, suspected), 0, time.Time{}
+	}
+}
+
+// endsAfter returns a context that ends after a time.
+func endsAfter(wait time.Duration) context.Context {
+	ctx, end := context.WithCancel(context.Background())
+	time.AfterFunc(wait, end)
+	return ctx
+}
+
+// thinNote is told how long a call on the thin link has waited for its first frame, and the error if none came.
+type thinNote func(s *linkState, took time.Duration, err error)
+
+// dialThin returns a connection that fails with [replica.ErrOtherWay] unless a frame arrives before waiting ends.
+func (t target) dialThin(ctx, waiting context.Context, note thinNote) (replica.Conn, error) {
 	conn, err := t.cfg.Thin.Dial(ctx, t.thinAt, t.peer)
 	if err != nil {
 		return nil, err
 	}
-	began, watched := t.cfg.Now(), t.watchThin(conn)
-	giveUp := time.AfterFunc(thinWait, func() { t.cfg.AbortThin(t.peer); _ = conn.Close() }) // The reader notices.
-	return OnFirstRead(watched, func(err error) error {
-		if giveUp.Stop() && errors.Is(err, net.ErrClosed) { // This side has hung up, which shows nothing.
+	began := t.cfg.Now()
+	keep := context.AfterFunc(waiting, func() { t.cfg.AbortThin(t.peer); _ = conn.Close() }) // The reader notices.
+	return OnFirstRead(conn, func(err error) error {
+		if keep() && errors.Is(err, net.ErrClosed) { // This side has hung up, which shows nothing.
 			return err
 		}
-		t.update(t.peer, func(s *linkState) {
-			if note(s, t.cfg.Now().Sub(began), err); err == nil {
-				s.failures = 0
-			}
-		})
+		t.update(t.peer, func(s *linkState) { note(s, t.cfg.Now().Sub(began), err) })
 		if err != nil {
-			return silence
+			return replica.ErrOtherWay
 		}
 		return nil
 	}), nil

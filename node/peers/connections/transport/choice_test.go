@@ -1,6 +1,7 @@
 package transport
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"errors"
@@ -13,6 +14,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/vungxa/vungxa/sync/link/thin"
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
@@ -20,6 +22,8 @@ const (
 	tcp, udp = "tcp", "udp"
 
 	fibre, satellite = 20 * time.Millisecond, 1500 * time.Millisecond
+
+	stallTime = 2 * time.Minute
 )
 
 // conditions are those of an office's link.
@@ -28,6 +32,7 @@ type conditions struct {
 	noTCP, noUDP bool
 	downUntil    time.Time // both carriers keep trying, and get through after it
 	lateTCP      time.Duration
+	patienceTCP  time.Duration // 0 means 30 s
 }
 
 // office calls its province through a Chooser, as a replica does.
@@ -40,9 +45,10 @@ type office struct {
 
 	mu sync.Mutex // guards what follows
 	conditions
-	stored  Memory
-	dialled []string
-	last    *modelConn // the latest that the province has accepted
+	stored    Memory
+	dialled   []string
+	dialledAt time.Time
+	last      *modelConn // the latest that the province has accepted
 }
 
 func inOffice(t *testing.T, link conditions, test func(o *office)) {
@@ -134,7 +140,13 @@ type modelCarrier struct {
 
 func (m modelCarrier) Dial(ctx context.Context, _ string, _ ed25519.PublicKey) (replica.Conn, error) {
 	var link conditions
-	m.o.locked(func() { link, m.o.dialled = m.o.conditions, append(m.o.dialled, m.kind) })
+	m.o.locked(func() {
+		link, m.o.dialled = m.o.conditions, append(m.o.dialled, m.kind)
+		if time.Now().Equal(m.o.dialledAt) { // Calls that begin side by side have no order.
+			slices.Sort(m.o.dialled[max(len(m.o.dialled)-2, 0):])
+		}
+		m.o.dialledAt = time.Now()
+	})
 	conn := &modelConn{o: m.o, kind: m.kind, closed: make(chan struct{})}
 	outage := max(time.Until(link.downUntil), 0)
 	if m.kind == udp {
@@ -143,8 +155,8 @@ func (m modelCarrier) Dial(ctx context.Context, _ string, _ ed25519.PublicKey) (
 		}
 		return conn, nil
 	}
-	if link.noTCP || outage > 30*time.Second {
-		limited, cancel := context.WithTimeout(ctx, 30*time.Second)
+	if patience := cmp.Or(link.patienceTCP, 30*time.Second); link.noTCP || outage > patience {
+		limited, cancel := context.WithTimeout(ctx, patience)
 		defer cancel()
 		<-limited.Done()
 		return nil, limited.Err()
@@ -163,12 +175,19 @@ type modelConn struct {
 	o      *office
 	kind   string
 	hello  <-chan time.Time
+	stalls bool
 	once   sync.Once
 	closed chan struct{}
 }
 
 func (c *modelConn) ReadFrame() ([]byte, error) {
+	var stalled <-chan time.Time
+	if c.stalls {
+		stalled = time.After(stallTime)
+	}
 	select {
+	case <-stalled:
+		return nil, thin.ErrStalled
 	case <-c.hello:
 		c.o.locked(func() { c.o.last = c })
 		return []byte("hello"), nil
@@ -249,11 +268,11 @@ func TestNetworkThatDropsUDPCostsOneShortWaitWhateverTheClockSays(t *testing.T) 
 	for _, leap := range []time.Duration{0, 10 * 365 * 24 * time.Hour, -10 * 365 * 24 * time.Hour} {
 		inOffice(t, conditions{roundTrip: satellite, noUDP: true}, func(o *office) {
 			byTCP := o.connect()
-			if took := o.connect(); took != byTCP+8*time.Second || o.aborted.Load() != 1 {
+			if took := o.connect(); took != byTCP+5*time.Second || o.aborted.Load() != 2 {
 				t.Errorf("the second call took %s, and %d were aborted", took, o.aborted.Load())
 			}
 			o.stay(time.Minute, 0)
-			o.want("finding it out", tcp, tcp, udp, tcp, udp)
+			o.want("finding it out", tcp, tcp, udp, tcp, udp, udp)
 			o.now = func() time.Time { return time.Now().Add(leap) }
 			for range 14 {
 				o.restart()
@@ -277,7 +296,7 @@ func TestShortSessionsAlsoRememberThatUDPIsDropped(t *testing.T) {
 			o.restart()
 			o.connect()
 		}
-		o.want("four calls", tcp, tcp, udp, tcp, tcp, tcp)
+		o.want("four calls", tcp, tcp, udp, tcp, udp, tcp, tcp)
 	})
 }
 
@@ -286,7 +305,7 @@ func TestThinLinkIsTriedAgainWhenTCPFails(t *testing.T) {
 		o.stored = Memory{Poor: proved, SkipThin: dropped}
 		o.connect()
 		o.connect()
-		o.want("two calls", udp, tcp, udp, udp)
+		o.want("two calls", udp, tcp, tcp, udp, udp)
 	})
 }
 
@@ -340,7 +359,7 @@ func TestNetworkThatBlocksTCPWaitsForItOnce(t *testing.T) {
 func TestVerySlowTCPStillConnectsWhereUDPIsDropped(t *testing.T) {
 	inOffice(t, conditions{roundTrip: 7 * time.Second, noUDP: true}, func(o *office) {
 		o.connect()
-		o.want("the first connection", tcp, tcp, udp, tcp)
+		o.want("the first connection", tcp, tcp, tcp, udp)
 	})
 }
 
@@ -381,7 +400,7 @@ func TestMovedConnectionIsClosedIfNobodyCallsAgain(t *testing.T) {
 
 func TestThinOnlyAddressNeverCallsByTCP(t *testing.T) {
 	inOffice(t, conditions{roundTrip: 20 * time.Second}, func(o *office) {
-		conn, err := o.chooser.Dial(t.Context(), ThinOnly+udp, ed25519.PublicKey("province"))
+		conn, err := o.chooser.Dial(o.t.Context(), ThinOnly+udp, ed25519.PublicKey("province"))
 		if err == nil {
 			_, err = conn.ReadFrame()
 		}
@@ -390,5 +409,95 @@ func TestThinOnlyAddressNeverCallsByTCP(t *testing.T) {
 		}
 		o.stay(time.Minute, 800e3)
 		o.want("a fast transfer", udp, udp)
+	})
+}
+
+// stall waits until the present connection, which is a thin one, has stalled.
+func (o *office) stall() {
+	o.t.Helper()
+	o.endsOn("before a stall", udp)
+	o.locked(func() { o.last.stalls = true })
+	if _, err := o.conn.ReadFrame(); !errors.Is(err, thin.ErrStalled) {
+		o.t.Fatalf("got %v; want a stall", err)
+	}
+}
+
+func TestOfficeLeavesAThinLinkThatAnswersAndThenStalls(t *testing.T) {
+	inOffice(t, conditions{roundTrip: satellite}, func(o *office) {
+		o.stored = Memory{Poor: proved}
+		for range 2 {
+			o.restart()
+			o.connect()
+			o.stall()
+			o.connect()
+			o.stay(time.Hour, 0)
+			o.want("after a stall", tcp, tcp)
+		}
+		for range 3 {
+			o.restart()
+			o.connect()
+			o.want("after two stalls", tcp, tcp)
+			o.downUntil = time.Now().Add(time.Hour)
+			o.connect()
+			o.stay(time.Minute, 0)
+			o.endsOn("after an outage", tcp)
+		}
+	})
+}
+
+func TestStallInAnOutageKeepsTheThinLinkFirst(t *testing.T) {
+	inOffice(t, conditions{roundTrip: satellite}, func(o *office) {
+		o.stored = Memory{Poor: proved}
+		o.connect()
+		for range 3 {
+			o.stall()
+			o.downUntil = time.Now().Add(5 * time.Minute)
+			o.connect()
+			o.stay(time.Minute, 0)
+			o.endsOn("after the outage", udp)
+			if took := o.connect(); took != satellite {
+				t.Errorf("the next call took %s; want one round trip", took)
+			}
+		}
+	})
+}
+
+func TestDroppedUDPDoesNotDelayTheEndOfAnOutage(t *testing.T) {
+	for roundTrip, known := range map[time.Duration]Memory{fibre: {}, satellite: {Poor: proved, SkipThin: dropped}} {
+		for outage := time.Minute; outage < 2*time.Minute; outage += time.Second {
+			inOffice(t, conditions{roundTrip: roundTrip, noUDP: true, patienceTCP: 10 * time.Second}, func(o *office) {
+				o.stored, o.downUntil = known, time.Now().Add(outage)
+				if late := o.connect() - outage - 4*roundTrip; late > time.Second {
+					t.Errorf("after an outage of %s, the office is %s later than by TCP alone", outage, late)
+				}
+				if known.SkipThin > 0 && o.connect() != 4*roundTrip {
+					t.Errorf("after an outage of %s, the office waits for UDP again", outage)
+				}
+			})
+		}
+	}
+}
+
+func TestVerySlowThinLinkStillConnectsWhereTCPIsBlocked(t *testing.T) {
+	inOffice(t, conditions{roundTrip: 12 * time.Second, noTCP: true}, func(o *office) {
+		for range 3 {
+			if took := o.connect(); took > time.Minute {
+				t.Errorf("connecting took %s", took)
+			}
+			o.stay(time.Minute, 0)
+		}
+	})
+}
+
+func TestSummonMovesOwnThinCallToTCP(t *testing.T) {
+	inOffice(t, conditions{roundTrip: satellite}, func(o *office) {
+		o.stored = Memory{Poor: proved}
+		o.connect()
+		go o.chooser.Summon(o.t.Context(), ed25519.PublicKey("province"))
+		o.stay(time.Minute, 0)
+		o.want("for a page", tcp, udp, tcp)
+		o.chooser.Summon(o.t.Context(), ed25519.PublicKey("province"))
+		o.stay(time.Minute, 0)
+		o.want("for another page", tcp)
 	})
 }

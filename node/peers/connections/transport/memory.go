@@ -25,6 +25,8 @@ type Memory struct {
 	Poor int `json:"poor,omitempty"`
 	// SkipThin is above zero while the network seems to drop UDP. Each connection by TCP lowers it.
 	SkipThin int `json:"skip_thin,omitempty"`
+	// Stalled is set if the thin link's latest stall came while TCP worked.
+	Stalled bool `json:"stalled,omitempty"`
 }
 
 // ThinFirst reports whether a call goes over the thin link first.
@@ -44,18 +46,19 @@ func (m *Memory) fastConnected(took time.Duration, wasUp bool) {
 	}
 }
 
-// fastFailed ends the doubt about UDP, because the network may be another one when it is back.
-func (m *Memory) fastFailed(wasUp bool) {
-	if m.SkipThin = 0; wasUp {
+func (m *Memory) thinAnswered(took time.Duration) {
+	if m.SkipThin = 0; took < slowThinCall {
+		m.Poor = max(m.Poor-1, 0)
+	} else {
 		m.Poor = proved
 	}
 }
 
-func (m *Memory) thinAnswered(took time.Duration, wasUp bool) {
-	switch m.SkipThin = 0; {
-	case took < slowThinCall:
-		m.Poor = max(m.Poor-1, 0)
-	case wasUp:
-		m.Poor = proved
+// thinStalled notes a stall of the thin link, and whether TCP has connected right after it. Once, that may be the end
+// of an outage. Twice in a row, it is a path that lets calls through and drops large or further datagrams.
+func (m *Memory) thinStalled(fastWorks bool) {
+	if m.Stalled && fastWorks {
+		m.SkipThin = dropped
 	}
+	m.Stalled = fastWorks
 }

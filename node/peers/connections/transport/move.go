@@ -3,6 +3,9 @@ package transport
 import (
 	"context"
 	"crypto/ed25519"
+	"errors"
+	"io"
+	"net"
 	"sync"
 	"time"
 
@@ -20,7 +23,9 @@ const (
 	settleTime = 15 * time.Second
 )
 
-// watchThin moves a connection to TCP when it is busy, or when nothing proves the link poor.
+var errNoAnswer = errors.New("the thin link hasn't answered")
+
+// watchThin moves a connection to TCP when it is busy, or when nothing proves the link poor. It notes a stall.
 func (t target) watchThin(conn replica.Conn) replica.Conn {
 	toFast := func(pause time.Duration) {
 		t.move(conn, func() (replica.Conn, error) {
@@ -34,7 +39,8 @@ func (t target) watchThin(conn replica.Conn) replica.Conn {
 		})
 	}
 	var notBefore time.Time // of the next try for a fast transfer
-	return t.watch(conn, func() {
+	t.update(t.peer, func(s *linkState) { s.leaveThin = func() { toFast(fastPause) } })
+	return t.watch(&stallingConn{Conn: conn, to: t}, func() {
 		if now := t.cfg.Now(); !now.Before(notBefore) {
 			notBefore = now.Add(fastPause)
 			go toFast(fastPause)
@@ -46,12 +52,31 @@ func (t target) watchThin(conn replica.Conn) replica.Conn {
 	})
 }
 
+// stallingConn is a thin connection that notes when it ends after an answer, although neither side has hung up.
+type stallingConn struct {
+	replica.Conn
+	to       target
+	answered bool // used only by the reading goroutine
+}
+
+// ReadFrame implements replica.Conn.
+func (c *stallingConn) ReadFrame() ([]byte, error) {
+	frame, err := c.Conn.ReadFrame()
+	if err == nil {
+		c.answered = true
+	} else if c.answered && !errors.Is(err, io.EOF) && !errors.Is(err, net.ErrClosed) {
+		c.to.update(c.to.peer, func(s *linkState) { s.thinBroke = true })
+	}
+	return frame, err
+}
+
 // watchFast tries the thin link again beside a connection on a poor link, if the thin link has just been silent or is
 // due for another try. Only silence beside a working connection shows that the network drops UDP.
 func (t target) watchFast(conn replica.Conn, thinTried bool) replica.Conn {
 	if t.thinAt == "" {
 		return conn
 	}
+	t.update(t.peer, func(s *linkState) { s.leaveThin = nil })
 	return t.watch(conn, func() { t.preferFast(fastPause) }, func() {
 		s := t.update(t.peer, nil)
 		if s.Poor > 0 && (thinTried || s.SkipThin == doubted) && !t.cfg.Now().Before(s.fastUntil) {
@@ -64,23 +89,27 @@ func (t target) preferFast(pause time.Duration) {
 	t.update(t.peer, func(s *linkState) { s.fastUntil = t.cfg.Now().Add(pause) })
 }
 
-// proveThin returns a thin connection on which the peer has answered. A peer sends its first frame without being asked.
+// proveThin calls over the thin link while TCP works.
 func (t target) proveThin() (replica.Conn, error) {
-	note := func(s *linkState, took time.Duration, err error) {
+	return t.answeredThin(endsAfter(thinWait), func(s *linkState, took time.Duration, err error) {
 		if s.SkipThin = dropped; err == nil {
-			s.thinAnswered(took, true)
+			s.thinAnswered(took)
 		}
-	}
-	conn, err := t.dialThin(context.Background(), replica.ErrNoAnswer, note)
+	})
+}
+
+// answeredThin returns a thin connection on which the peer has answered. A peer sends its first frame unasked.
+func (t target) answeredThin(ctx context.Context, note thinNote) (replica.Conn, error) {
+	conn, err := t.dialThin(ctx, ctx, note)
 	if err != nil {
 		return nil, err
 	}
 	frame, err := conn.ReadFrame()
 	if err != nil {
 		_ = conn.Close() // It has failed already.
-		return nil, err
+		return nil, errNoAnswer
 	}
-	return &peekedConn{conn, frame}, nil
+	return t.watchThin(&peekedConn{conn, frame}), nil
 }
 
 // peekedConn is a connection whose first frame has been read ahead.

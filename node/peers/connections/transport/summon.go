@@ -11,8 +11,8 @@ import (
 // summonWait allows for a caller's backoff, a thin call that is turned away, and connecting by TCP.
 const summonWait = 45 * time.Second
 
-// Summon has a peer that has called over the thin link call by TCP, which alone can carry its page, and waits for that.
-// It hangs up, and turns the next thin call away. A peer that can't use TCP is let in at the call after that.
+// Summon replaces a thin connection with a peer by TCP, which alone can carry a page, and waits for that. If the peer
+// has called, it hangs up and turns the next thin call away. A peer without TCP is let in at the call after that.
 func (c *Chooser) Summon(ctx context.Context, peer ed25519.PublicKey) {
 	done := make(chan struct{})
 	before := c.update(peer, func(s *linkState) {
@@ -20,10 +20,14 @@ func (c *Chooser) Summon(ctx context.Context, peer ed25519.PublicKey) {
 			s.summoned, s.turnAway, s.calledThin = done, true, nil
 		}
 	})
-	if before.calledThin == nil {
+	switch {
+	case before.calledThin != nil:
+		_ = before.calledThin.Close() // Its session notices.
+	case before.leaveThin != nil:
+		go func() { before.leaveThin(); close(done) }()
+	default:
 		return
 	}
-	_ = before.calledThin.Close() // Its session notices.
 	select {
 	case <-done:
 	case <-ctx.Done():
