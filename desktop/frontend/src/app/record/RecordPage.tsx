@@ -13,7 +13,7 @@ import { OutgoingPage } from '../../office/documents/outgoing/OutgoingPage'
 import { outgoing } from '../../office/documents/outgoing/proposals'
 import { incoming } from '../../office/documents/numbering/doubts'
 import { DropInvitation, useDroppedFiles } from '../../office/documents/pdftext/dropped'
-import { ReadingPage } from '../../office/documents/pdftext/ReadingPage'
+import { lazyComponent } from '../../base/loading'
 import { ReceptionPage } from '../../office/dossiers/reception/ReceptionPage'
 import { receives } from '../../office/dossiers/reception/state'
 import { useInForce, useUnchanged } from '../../office/rules/inForce'
@@ -34,6 +34,8 @@ import { readingTexts } from '../../office/documents/pdftext/texts'
 import { householdRegisters, povertyReviews } from '../../office/people/households/registers'
 import { householdsTexts } from '../../office/people/households/texts'
 import { recordPageTexts } from './texts'
+
+const ReadingPage = lazyComponent(() => import('../../office/documents/pdftext/ReadingPage'), 'ReadingPage')
 
 function useSaved() {
   const notice = useSavedNotice()
