@@ -96,7 +96,7 @@ func printJobs(jobs []job, sizes []int, seconds map[string][]float64) {
 		}
 		first, last := times[0], times[len(times)-1]
 		if last > first*work*tolerance+noise {
-			mark = " **too fast**"
+			mark = ", **beyond its work**"
 		}
 		fmt.Printf("| %s |", j.name)
 		for _, s := range times {

@@ -24,7 +24,7 @@ import (
 	"github.com/vungxa/vungxa/node/testkit/testbook"
 )
 
-// What the answers of jobs must match.
+// The answers of jobs must match these.
 const (
 	someTotal = `"total":[1-9]`
 	someItems = `"items":\[\{`
@@ -34,7 +34,7 @@ const (
 	anything  = ``
 )
 
-// The percentages of the size. The rest are 20 of residents, 5 of households, and what the jobs make of them.
+// These are percentages of the size. Residents are 20, households 5, and the rest is what the jobs make of them.
 const (
 	dossiersShare  = 50
 	portalShare    = 10
@@ -115,7 +115,7 @@ func (o *jobsOffice) jobs() []job {
 			o.command(`[1-9][\d,]{2,} `, "export", filepath.Join(o.folder, "all.csv"), "--collection=dossiers",
 				"--dir", o.dir, "--password-stdin")
 		}},
-		{"Print a register", grows, ask("POST collections/petitions/printed {}", `"rows":\[\{`)},
+		{"The first rows of a printed register", fixed, ask("POST collections/petitions/printed {}", `"rows":\[\{`)},
 		{"Overdue work in Word", grows, ask(dossiers+`word {"search": {"overdue": true}}`, aDocument)},
 		{"20 slips", fixed, repeated(20, ask(dossiers+"records/<dossier>/slips/receipt", "Lò Văn Mới"))},
 		{"Close a year's book, and print it", grows, ask(f("GET year-end/%d", year), someTotal,
