@@ -14,38 +14,36 @@ function askedBy(request) {
   return reads.map((read) => `${read.path} ${JSON.stringify(read.search ?? null)}`)
 }
 
-/** Opens a tab with the session of `office`, in which nothing is read by a timer. `reads` lists its requests. */
+/** Runs in the page, and returns the bytes of the node's answers since its last call. */
+function takeBytes() {
+  const answers = performance.getEntriesByType('resource').filter(({ name }) => name.includes('/api/'))
+  performance.clearResourceTimings()
+  return answers.reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0)
+}
+
+/** Opens a tab with the session of `office`, in which nothing is read by a timer. */
 async function openWatched(office) {
   const desk = await as.openBeside(office)
   await desk.page.addInitScript(() => (globalThis.setInterval = () => 0))
   const reads = []
   let lastMs = 0
-  let unanswered = 0
+  const unanswered = new Set()
   desk.page.on('request', (request) => {
     const [, path] = request.url().split('/api/v0/')
     if (path === undefined || path === 'events') return
-    const [read, ...others] = askedBy(request).map((asked) => ({ asked, bytes: 0 }))
-    reads.push(read, ...others)
-    unanswered++
-    request
-      .sizes()
-      .then(
-        ({ responseBodySize }) => (read.bytes = responseBodySize),
-        () => undefined,
-      ) // The page has cancelled it.
-      .finally(() => {
-        unanswered--
-        lastMs = performance.now()
-      })
+    reads.push(...askedBy(request))
+    unanswered.add(request)
   })
-  /** Returns the reads since the last call, once there are some and the page has come to rest. */
+  const ended = (request) => unanswered.delete(request) && (lastMs = performance.now())
+  desk.page.on('requestfinished', ended).on('requestfailed', ended)
+  /** Returns the reads since the last call and their bytes, once there are some and the page has come to rest. */
   const settled = async () => {
     const rests = async () => {
       await desk.page.evaluate(() => new Promise((resolve) => globalThis.requestIdleCallback(() => resolve())))
-      return reads.length > 0 && unanswered === 0 && performance.now() - lastMs > quietMs
+      return reads.length > 0 && unanswered.size === 0 && performance.now() - lastMs > quietMs
     }
     await as.until('the page at rest', rests, Boolean)
-    return reads.splice(0)
+    return { asked: reads.splice(0), bytes: await desk.page.evaluate(takeBytes) }
   }
   return { ...desk, settled }
 }
@@ -71,7 +69,7 @@ export async function checkFirstReads(office) {
   await page.addInitScript(silenceEvents)
   await page.goto(base)
   await page.locator('[data-heap]').first().waitFor()
-  const asked = (await settled()).map((read) => read.asked)
+  const { asked } = await settled()
   console.log(`# the first page: ${asked.length} reads`)
   deepEqual(
     asked.filter((one, i) => asked.indexOf(one) < i),
@@ -88,10 +86,9 @@ export async function checkReadsAfterSaves(office, colleague) {
     await page.locator(drawn).first().waitFor()
     await settled()
     await save(colleague, register, values)
-    const reads = await settled()
-    const bytes = reads.reduce((sum, read) => sum + read.bytes, 0)
-    console.log(`# ${path} after a save in ${register}: ${reads.length} reads, ${bytes} bytes`)
-    ok(bytes <= budgetBytes, reads.map((read) => `${read.bytes} ${read.asked}`).join('\n'))
+    const { asked, bytes } = await settled()
+    console.log(`# ${path} after a save in ${register}: ${asked.length} reads, ${bytes} bytes`)
+    ok(bytes > 0 && bytes <= budgetBytes, `${bytes} bytes:\n${asked.join('\n')}`)
   }
   const received = { NgayTiepNhan: new Date().toISOString() }
   await weigh('/', '[data-heap]', 'copies', { NguoiYeuCau: 'Nông Văn Mẫu', GiayTo: 'Giấy khai sinh', SoBan: 1 })
