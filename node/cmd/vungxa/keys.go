@@ -204,13 +204,18 @@ func (k keysAdd) secret(ask *asker) (s keyring.Secret, text string, err error) {
 	return s, text, err
 }
 
-// newStorePassword asks for a password that will open the store in dir. A real node refuses one that is easy to guess.
+// newStorePassword asks for a password that will open the store in dir.
 func newStorePassword(ask *asker, dir string) (keyring.Secret, error) {
 	config, err := datadir.ReadConfig(dir)
 	if err != nil {
 		return keyring.Secret{}, err
 	}
-	line, err := ask.newLine()
+	return ask.newPassword(config)
+}
+
+// newPassword asks for a password that will open a node's store. A real node refuses one that is easy to guess.
+func (a *asker) newPassword(config *datadir.Config) (keyring.Secret, error) {
+	line, err := a.newLine()
 	if err != nil {
 		return keyring.Secret{}, err
 	}

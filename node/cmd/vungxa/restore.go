@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/machine/keys/protection"
 	"github.com/vungxa/vungxa/node/machine/recovery"
 	"github.com/vungxa/vungxa/node/storage/backup"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
@@ -54,9 +55,9 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 	}
 	var more []newSlot
 	if err == nil && protected {
-		more, err = r.planProtected(asker, &order)
+		more, err = r.planProtected(ctx, asker, &order)
 	} else if err == nil && r.NewPassword {
-		order.Secret, err = asker.newPassword()
+		order.Secret, err = newRestoredPassword(ctx, asker, order)
 	}
 	if err != nil {
 		return err
@@ -194,6 +195,18 @@ func (r restoreCmd) who(ask *asker) ([]age.Identity, error) {
 			"say what opens the backup: --identity FILE (a recovery key), or --keys DIR (with a kept copy of the key file)")
 	}
 	return identities(ask, r.unlock, r.Identity, r.Keys)
+}
+
+// newRestoredPassword asks for a password that will open the store which an order restores.
+func newRestoredPassword(ctx context.Context, ask *asker, order recovery.RestoreOrder) (keyring.Secret, error) {
+	config, err := recovery.ConfigIn(ctx, order)
+	if err != nil {
+		return keyring.Secret{}, err
+	}
+	if config == nil { // The restore will refuse this backup.
+		config = &datadir.Config{}
+	}
+	return ask.newPassword(config)
 }
 
 func (restoreCmd) stopped() node.Text {

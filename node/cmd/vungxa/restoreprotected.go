@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"crypto/rand"
 	"time"
 
@@ -23,7 +24,9 @@ type newSlot struct {
 // planProtected completes the request to restore a protected node. The new node opens with the secret that has opened
 // the key file beside the backups, and with the same recovery sheet. If --identity, --keys or the province has opened
 // the backup, the sheet counts as lost, and a new one is made.
-func (r restoreCmd) planProtected(ask *asker, order *recovery.RestoreOrder) (more []newSlot, err error) {
+func (r restoreCmd) planProtected(
+	ctx context.Context, ask *asker, order *recovery.RestoreOrder,
+) (more []newSlot, err error) {
 	order.Secret = keyring.Secret{}
 	if order.Who != nil {
 		// Any officer's password opens --keys, and a new sheet would let her run every command on the restored node.
@@ -44,7 +47,7 @@ func (r restoreCmd) planProtected(ask *asker, order *recovery.RestoreOrder) (mor
 	if err != nil || !r.NewPassword {
 		return more, err
 	}
-	password, err := ask.newPassword()
+	password, err := newRestoredPassword(ctx, ask, *order)
 	return append(more, newSlot{secret: password}), err
 }
 

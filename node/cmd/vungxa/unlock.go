@@ -232,15 +232,6 @@ func (a *asker) password(vi, en string) (keyring.Secret, error) {
 	return keyring.TypedPassword(line), nil
 }
 
-// newPassword asks for a password to come.
-func (a *asker) newPassword() (keyring.Secret, error) {
-	line, err := a.newLine()
-	if err != nil {
-		return keyring.Secret{}, err
-	}
-	return keyring.PasswordSecret(line)
-}
-
 // newLine asks for the words of a password to come, at a terminal twice.
 func (a *asker) newLine() (string, error) {
 	return a.twice("Mật khẩu mới", "New password")

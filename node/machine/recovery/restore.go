@@ -123,7 +123,7 @@ func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (r R
 
 // IsProtectedBackup reports whether the backup that an order names is a protected machine's, by the node.json in it.
 func IsProtectedBackup(ctx context.Context, o RestoreOrder) (bool, error) {
-	config, err := configIn(ctx, o)
+	config, err := ConfigIn(ctx, o)
 	return config != nil && config.Protected, err
 }
 
@@ -132,15 +132,15 @@ func checkProgram(ctx context.Context, o RestoreOrder) error {
 	if datadir.CheckProgram(false) == nil {
 		return nil
 	}
-	config, err := configIn(ctx, o)
+	config, err := ConfigIn(ctx, o)
 	if err != nil {
 		return err
 	}
 	return datadir.CheckProgram(config != nil && config.IsPractice())
 }
 
-// configIn returns the node.json of the backup that an order names, or nil if it can't be read.
-func configIn(ctx context.Context, o RestoreOrder) (config *datadir.Config, err error) {
+// ConfigIn returns the node.json of the backup that an order names, or nil if it can't be read.
+func ConfigIn(ctx context.Context, o RestoreOrder) (config *datadir.Config, err error) {
 	set, err := backup.Open(o.From, o.Who...)
 	if err != nil {
 		return nil, err
