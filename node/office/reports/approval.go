@@ -32,6 +32,7 @@ type TotalPreview struct {
 	Request     Report            `json:"request" doc:"As the centre asked for it, with its deadline and reminder."`
 	Blocks      []ReportBlock     `json:"blocks" nullable:"false"`
 	Coverage    ReportCoverage    `json:"coverage"`
+	OnlyParts   bool              `json:"only_parts,omitempty" doc:"It has answers, but of no whole commune."`
 	Withheld    []ReportWithheld  `json:"withheld,omitempty"`
 	LongNumbers []TotalLongNumber `json:"long_numbers,omitempty"`
 	Version     string            `json:"version" doc:"Approving needs it."`
@@ -126,7 +127,7 @@ func (t *Totals) Approve(ctx context.Context, officer, id, version string, confi
 		return err
 	case version != p.Version:
 		return errStalePreview
-	case p.Coverage.Answered == 0 && p.Approved == nil: // An empty total corrects one whose reports were moved away.
+	case p.Coverage.Answered == 0 && !p.OnlyParts && p.Approved == nil: // An empty total may correct an earlier one.
 		return errNoAnswers
 	case p.Approved != nil && !p.Approved.Outdated && (!p.Request.Disaster || p.Request.Missing == 0):
 		return nil
@@ -264,7 +265,7 @@ func (t *Totals) propose(ctx context.Context, id string, confirmed []string) (*p
 		return nil, err
 	}
 	p := &proposal{basis: r.basis(), total: provinceTotal{
-		sums: stored.Encode(), empty: empty.Encode(), coverage: ReportCoverage{int64(len(parts)), int64(len(r.parts))},
+		sums: stored.Encode(), empty: empty.Encode(), coverage: d.coverage(r, parts),
 		ends: [2]string{open[0].Encode(), open[1].Encode()}, merged: merged, unknown: unknown,
 	}}
 	for _, request := range answered {
@@ -277,6 +278,7 @@ func (t *Totals) propose(ctx context.Context, id string, confirmed []string) (*p
 		Request: d.summary(asked), Blocks: page.Blocks, Ranges: page.Ranges, Coverage: p.total.coverage,
 		Withheld: withheldParts(f), LongNumbers: long, Version: downlink.Digest(fmt.Append(nil, p.total, p.basis)),
 		WithoutTotal: withoutTotal(book), Unknown: lacking.list(),
+		OnlyParts: len(parts) > 0 && p.total.coverage.Answered == 0,
 	}
 	p.Approved, err = t.approved(ctx, up, asked.own(), last, p)
 	return p, err

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/base/places/succession"
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/office/reports/form"
 	"github.com/vungxa/vungxa/node/office/reports/stock"
@@ -131,6 +132,20 @@ func (c *country) totalIs(cells string) {
 	got := cellTexts(c.page("").Blocks)
 	for ref, want := range testkit.Must(form.Decode(cells)) {
 		testkit.Equal(c.T, ref.String(), got[ref.String()], want)
+	}
+}
+
+func TestAMergedCommuneCountsOnceInTheCoverageWhenAllItsOfficesHaveAnswered(t *testing.T) {
+	p := newCountry(t).join("04", "00001", "00002", "00003")
+	pack, merger := *p.Desk.Pack(), succession.Change{Merged: []string{"00001"}, Into: "00002"}
+	pack.Successors.Communes = succession.On(succession.Forever, []succession.Change{merger}, strings.Clone)
+	p.Desk.Pack = func() *schema.Pack { return &pack }
+	for office, want := range []ReportCoverage{{0, 2}, {1, 2}, {2, 2}} {
+		p.answer(office, "C4=3")
+		if got := p.preview().Coverage; got != want {
+			t.Errorf("after %d answers: got %v, want %v", office+1, got, want)
+		}
+		p.approve()
 	}
 }
 

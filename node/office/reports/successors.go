@@ -20,3 +20,17 @@ func (d *Desk) bySuccessor(f *form.Form, answers map[string]form.Part) (parts []
 	}
 	return parts
 }
+
+// coverage counts today's communes. One has answered once all its offices that were asked have.
+func (d *Desk) coverage(r *report, answers map[string]form.Part) ReportCoverage {
+	pack, asked, silent := d.Pack(), map[string]bool{}, map[string]bool{}
+	for _, p := range r.parts {
+		code, _ := p.commune(pack)
+		successor := pack.Successors.Communes.Successor(code)
+		asked[successor] = true
+		if _, answered := answers[code]; !answered {
+			silent[successor] = true
+		}
+	}
+	return ReportCoverage{int64(len(asked) - len(silent)), int64(len(asked))}
+}

@@ -58,7 +58,7 @@ export function Approval({ id, quiet = false }: { id: string; quiet?: boolean })
           <Note tone="wait">{t('reports.centre.changed')}</Note>
         </li>
       )}
-      {writes && (coverage.answered > 0 || approved) && (
+      {writes && (coverage.answered > 0 || total.only_parts || approved) && (
         <li>
           <Button variant={needed && !quiet ? 'filled' : 'default'} onClick={() => setOpened(true)}>
             {t('reports.centre.preview')}
