@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/base/places"
@@ -45,7 +46,11 @@ type Status struct {
 	State    string `json:"state" enum:"queued,unable,waiting,passed,declined,ended,dropped" doc:"Of this edition."`
 	Communes int    `json:"communes" doc:"How many joined communes it was passed on to."`
 	Arrived  int    `json:"arrived" doc:"How many of them have signed for it, as the province last wrote it."`
+	Timely   int    `json:"timely,omitempty" doc:"At the centre: how many had signed for a directive in its first week."`
 }
+
+// timelyWithin is how soon a commune must have a directive for the weeks after it to show its effect.
+const timelyWithin = 7 * 24 * time.Hour
 
 // received is a message with what the province has done about it.
 type received struct {
@@ -140,6 +145,19 @@ func (r *received) status(joined []places.Commune) Status {
 	return status
 }
 
+// timely returns how many communes had a directive in its first week. A receipt keeps no time, so after that week the
+// number stays as the centre was last told it.
+func (r *received) timely(arrived int, told string, now time.Time) int {
+	if now.Sub(time.UnixMilli(r.records[0].MadeMS)) <= timelyWithin {
+		return arrived
+	}
+	var last Status
+	if json.Unmarshal([]byte(told), &last) != nil {
+		return 0 // It was told nothing.
+	}
+	return last.Timely
+}
+
 // SendStatuses saves in the uplink those statuses that differ from what the centre was last told.
 func (p *Province) SendStatuses(ctx context.Context, up *engine.Engine) error {
 	all, err := p.read(up)
@@ -150,23 +168,27 @@ func (p *Province) SendStatuses(ctx context.Context, up *engine.Engine) error {
 	if err != nil {
 		return err
 	}
-	unsent := map[string]string{readyKey: "{}"}
-	for _, r := range all {
-		encoded, err := json.Marshal(r.status(joined))
-		if err != nil {
-			return err
-		}
-		unsent[r.id] = string(encoded)
-	}
+	told := map[string]string{}
 	err = up.Each(statuses.Name(), func(v values) error {
-		if id := statuses.Message.Get(v); unsent[id] == statuses.Status.Get(v) {
-			delete(unsent, id)
-		}
+		told[statuses.Message.Get(v)] = statuses.Status.Get(v)
 		return nil
 	})
 	if err != nil {
 		return err
 	}
+	unsent := map[string]string{readyKey: "{}"}
+	for _, r := range all {
+		status := r.status(joined)
+		if r.kind() == kindDirective {
+			status.Timely = r.timely(status.Arrived, told[r.id], p.Now())
+		}
+		encoded, err := json.Marshal(status)
+		if err != nil {
+			return err
+		}
+		unsent[r.id] = string(encoded)
+	}
+	maps.DeleteFunc(unsent, func(id, status string) bool { return told[id] == status })
 	var changes []engine.Change
 	for _, id := range slices.Sorted(maps.Keys(unsent)) {
 		changes = append(changes, statuses.Put(id, statuses.Message.Set(id), statuses.Status.Set(unsent[id])))

@@ -161,6 +161,21 @@ func TestAnotherUplinkCannotSendInTheCentresName(t *testing.T) {
 	testkit.Equal(t, "messages", len(testkit.Must(c.relay.List())), 0)
 }
 
+func TestACommuneThatGetsADirectiveAfterItsFirstWeekIsNotTimely(t *testing.T) {
+	c := newCountry(t)
+	c.issueDirective()
+	c.passOn(near, far)
+	c.wantAtCentre("passed 1/2")
+	c.Advance(8 * 24 * time.Hour)
+	c.Sync(c.province, c.far)
+	c.wantAtCentre("passed 2/2")
+	reported, _, err := (&Centre{Unfiltered: c.centre}).readStatuses(c.receive().ID)
+	testkit.Check(t, err)
+	if got := reported["c/04"].Timely; got != 1 {
+		t.Errorf("%d communes had it in time, want 1", got)
+	}
+}
+
 func TestStatusesNameNobodyAndAreSavedOnlyWhenTheyChange(t *testing.T) {
 	c := newCountry(t)
 	c.issueDirective()

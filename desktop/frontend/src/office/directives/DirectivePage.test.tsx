@@ -50,10 +50,11 @@ it.each([
 })
 
 it.each([
-  { arrived: 1, communes: 18, judged: false },
-  { arrived: 1, communes: 1, judged: false },
-  { arrived: 9, communes: 18, judged: true },
-])('judges at the centre only if half of 18 communes have it: $arrived of $communes', async (c) => {
+  { timely: 1, arrived: 1, communes: 18, judged: false },
+  { timely: 1, arrived: 1, communes: 1, judged: false },
+  { timely: 8, arrived: 18, communes: 18, judged: false },
+  { timely: 9, arrived: 9, communes: 18, judged: true },
+])('judges at the centre only if half of 18 communes had it in time: $timely of $communes', async (c) => {
   const rebound = { verdict: 'beyond', gain: 9, most: 2 }
   const effect = { ...effects[0], directed: { ...directed, after: amount(93) }, others: { ...directed, rebound } }
   const directive = {

@@ -21,14 +21,14 @@ export function BeforeAndAfter({ directive: { early }, effect: { figure, directe
 
 /**
  * The centre's figures cover whole provinces. They say nothing about a directive unless at least half of the communes
- * in them are known to have it.
+ * in them are known to have had it in its first week.
  */
 export function useUnreceived({ id, early, effects, reach }: Directive) {
   const needsCounts = useAtCentre() && !early && effects.length > 0
   const provinces = useDeliveries(id, needsCounts).data?.provinces ?? []
   if (!needsCounts) return false
-  const total = (count: 'arrived' | 'communes') => provinces.reduce((sum, one) => sum + one[count], 0)
-  return 2 * total('arrived') < Math.max(1, total('communes'), reach.cover?.heard ?? 0)
+  const total = (count: 'timely' | 'communes') => provinces.reduce((sum, one) => sum + (one[count] ?? 0), 0)
+  return 2 * total('timely') < Math.max(1, total('communes'), reach.cover?.heard ?? 0)
 }
 
 /** A change of a share by fewer points than this is no news. */

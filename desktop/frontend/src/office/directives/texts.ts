@@ -10,7 +10,7 @@ export const directivesTexts = defineTexts({
     coversCommunes:
       'Số liệu ở đây chỉ tính các xã trong bảng bên dưới. Trung ương tính theo số tổng của cả tỉnh, nên con số và khoảng ước tính ở đó có thể khác.',
     unreceived:
-      'Chưa có xác nhận là ít nhất một nửa số xã đã nhận chỉ đạo, nên số liệu chưa nói lên tác dụng của chỉ đạo.',
+      'Chưa có xác nhận là ít nhất một nửa số xã nhận chỉ đạo trong tuần đầu, nên số liệu chưa nói lên tác dụng.',
     silent: 'hơn một tuần chưa gửi số liệu',
     few: 'ít hồ sơ, nên số liệu dễ dao động',
   },
