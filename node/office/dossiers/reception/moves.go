@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/records/constraints/corrections"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/facts"
+	"github.com/vungxa/vungxa/node/records/facts/conflicts"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
@@ -292,7 +293,7 @@ func (d *Desk) resume(c *schema.Collection, before, out map[string]any) error {
 		}
 	}
 	if until := c.Moment(c.KPI.Due, out); until != nil && *until != *was {
-		d.explain(c, before, out, "Cán bộ đặt ngày hẹn: trước "+d.moment(*until))
+		d.explain(c, before, out, conflicts.TypedDue+d.moment(*until))
 		return nil
 	}
 	answer, err := d.afterWait(c, before, *was, came)

@@ -176,6 +176,13 @@ func TestPapersThatCameTwiceRestartTheTermOnce(t *testing.T) {
 	testkit.Equal(t, "the dossier", r.decided(), first)
 }
 
+func TestADueDateThatWasTypedWhenPapersCameTwiceIsAskedAbout(t *testing.T) {
+	typed := func(r *record, me auth.Officer) {
+		r.take(me, "papers-came", values{"NgayHenTra": r.world.Now().Add(10 * day).UnixMilli()})
+	}
+	inBothOrders(t, "typed and computed", waiting, after(day, papersCame), typed, func(r *record) { r.asks(true) })
+}
+
 func TestAWrongClockDoesNotDateARepeatedStep(t *testing.T) {
 	for name, c := range map[string]struct {
 		ahead   time.Duration

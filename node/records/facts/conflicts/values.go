@@ -231,12 +231,27 @@ func (f *fork) between(name string, a, b *event) (kept *event, clash bool) {
 		return b, false
 	case slices.Contains(a.move.Sets, name) && slices.Contains(b.move.Sets, name):
 		return f.earlierDate(name, a, b)
+	case c.KPI != nil && name == c.KPI.Due && (f.typesDue(a) || f.typesDue(b)):
+		return nil, true
 	case isRepeat && (!f.isDecided(field) || restartsTerm):
 		return earlier, false
 	case !f.isDecided(field), a.move.ID != b.move.ID && f.isRemark(field):
 		return b, false
 	}
 	return nil, true
+}
+
+// TypedDue begins the line with which a step explains a due date that the officer typed. It is stored, and stays.
+const TypedDue = "Cán bộ đặt ngày hẹn: trước "
+
+// typesDue reports whether an event's due date was typed, and not computed.
+func (r Record) typesDue(e *event) bool {
+	clock := r.Collection.Clock
+	if clock == nil || !e.wrote(clock.Steps) {
+		return false
+	}
+	lines := r.list(clock.Steps, e.writes[clock.Steps])
+	return len(lines) > 0 && strings.HasPrefix(lines[len(lines)-1], TypedDue)
 }
 
 // oneSignature keeps one of two fingerprints of the same text. One counts only with the last signing step's number.
