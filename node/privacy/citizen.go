@@ -74,7 +74,7 @@ func (s *Service) recordsAbout(ctx context.Context, ref string, sees sight) ([]h
 		hits, err = s.withHouseholds(ctx, all, anchor.person(her), hits)
 	}
 	for i, h := range hits {
-		if h.isStatement() && !sees(h.record) { // Its words might tell of a complaint.
+		if (h.isStatement() || h.phrase != nil) && !sees(h.record) { // Its words might tell of a complaint.
 			hits[i].mentions, hits[i].hidden = nil, true
 		}
 	}
@@ -181,7 +181,9 @@ func (s *Service) Extract(
 				}
 			}
 		}
-		if h.hidden {
+		if h.hidden && h.phrase != nil {
+			disclosed.Withheld = append(disclosed.Withheld, phraseLabel)
+		} else if h.hidden {
 			disclosed.Withheld = append(disclosed.Withheld, statementLabel)
 		}
 		classes, err := s.povertyClasses(h.record)

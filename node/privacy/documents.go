@@ -65,9 +65,10 @@ func (s *Service) withDocuments(ctx context.Context, p person, hits []hit) ([]hi
 	stated, statedErr := s.inStatements(clues)
 	reasons, reasonsErr := s.inBookReasons(clues)
 	forms, formsErr := s.inHamletForms(clues)
-	kept := slices.Concat(stated, reasons, forms)
+	sent, sentErr := s.inAnswers(ctx, clues)
+	kept := slices.Concat(stated, reasons, forms, sent)
 	hits = append(hits, slices.DeleteFunc(kept, func(h hit) bool { return found[h.ref()] })...)
-	return hits, errors.Join(err, failed, statedErr, reasonsErr, formsErr)
+	return hits, errors.Join(err, failed, statedErr, reasonsErr, formsErr, sentErr)
 }
 
 // clue is something by which a text names a person, with the match that it gives.

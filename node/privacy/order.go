@@ -179,6 +179,8 @@ func (s *Service) planRecord(r record) (PlannedRecord, error) {
 		switch {
 		case r.isStatement():
 			planned.Fields = append(planned.Fields, statementLabel)
+		case r.phrase != nil:
+			planned.Fields = append(planned.Fields, phraseLabel)
 		case f.Type == schema.Files:
 			planned.Files += len(written[f.ID])
 		case len(written[f.ID]) > 0 || r.Values[f.Name] != nil:
@@ -228,6 +230,9 @@ func (s *Service) Order(
 			}
 		}
 	}
+	if err := s.erasePhrases(ctx, plan); err != nil {
+		return done, err
+	}
 	apart, err := s.heldApart(plan)
 	if err != nil {
 		return done, err
@@ -252,7 +257,7 @@ func (s *Service) Order(
 // target names all personal fields, including the empty ones, which an edit on its way may fill.
 func (r record) target() erasures.Target {
 	t := erasures.Target{Collection: r.c.ID, Record: r.ID}
-	if r.c.Privacy.Reusable {
+	if r.c.Privacy.Reusable || r.phrase != nil {
 		t.Through = r.Version
 	}
 	counter, counts := r.c.Kept(schema.KeeperErasures)
@@ -279,6 +284,7 @@ func checkReason(reason string, records []record) (string, error) {
 	}
 	personal := longNumber.MatchString(reason)
 	for _, r := range records {
+		personal = personal || r.phrase != nil && names.Mentions(reason, r.phrase.In(r.phrase.cell))
 		for _, fields := range r.c.People() {
 			name := r.person(fields).written
 			personal = personal || !r.restricted() && len(fold.Words(name)) > 1 && names.Mentions(reason, name)

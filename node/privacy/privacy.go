@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/office/people/duplicates"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/office/scores"
 	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
@@ -73,6 +74,8 @@ type record struct {
 	statement []string // the words of work that was added to a score sheet
 	locked    bool     // they are encrypted, and this machine can't read them
 
+	phrase *phrase // it stands only for some words in a cell of a report's answer
+
 	former  bool // it stands only for the people whom it has named before
 	givenUp bool // it is deleted, and a duplicate was finished in its place
 }
@@ -81,6 +84,9 @@ type record struct {
 func (r record) ref() string {
 	if r.former {
 		return refOf(r.at()) + formerSuffix
+	}
+	if r.phrase != nil {
+		return refOf(r.at()) + r.phrase.suffix()
 	}
 	return refOf(r.at())
 }
@@ -103,7 +109,7 @@ func (r record) unfinished() bool {
 
 // erased reports whether an order has erased the record's personal fields for good. It covers those that were personal
 // in the pack of the machine that gave it, and stays carried out when a later pack has more.
-func (r record) erased() bool { return len(r.Erased) > 0 }
+func (r record) erased() bool { return len(r.Erased) > 0 || r.phrase != nil && r.phrase.cell == "" }
 
 // whollyErased is like erased, but false while a field that the order doesn't cover has a personal value.
 func (r record) whollyErased() bool {
@@ -114,6 +120,9 @@ func (r record) whollyErased() bool {
 
 // unerasedFields returns the personal fields that no order has erased for good.
 func (r record) unerasedFields() []*schema.Field {
+	if r.phrase != nil && r.erased() {
+		return nil
+	}
 	return slices.DeleteFunc(r.personalFields(), func(f *schema.Field) bool { return slices.Contains(r.Erased, f.Name) })
 }
 
@@ -123,6 +132,9 @@ var errNoRecord = node.Errorf(node.NotFound, "Không có hồ sơ này trên má
 func (s *Service) get(ref string) (record, error) {
 	ref, isFormer := strings.CutSuffix(ref, formerSuffix)
 	collection, name, _ := strings.Cut(ref, "/")
+	if slices.Contains(reports.AnswerCollections(), collection) {
+		return s.getPhrase(collection, name)
+	}
 	c, known := s.cfg.Pack().Collection(collection)
 	id, err := crdt.ParseRecordID(name)
 	kept := []string{scores.StepsCollection, closedbooks.Collection, hamletforms.Collection}
@@ -189,7 +201,9 @@ func (s *Service) summary(r record) RecordSummary {
 	} else if !r.Deleted {
 		summary.AtMS = r.MadeMS
 	}
-	if r.former {
+	if r.phrase != nil {
+		summary.Number = r.phrase.Cell.String()
+	} else if r.former {
 		summary.Status = formerLabel
 	} else if r.Deleted {
 		summary.Status = node.Text{VI: "Đã xóa khỏi danh sách", EN: "Deleted from the list"}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/office/scores"
 	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -28,6 +29,9 @@ func (r record) personalFields() []*schema.Field {
 		return []*schema.Field{f}
 	}
 	if f, ok := r.c.Field(erasures.BookReason); ok && r.isBookReason() {
+		return []*schema.Field{f}
+	}
+	if f, ok := r.c.Field(reports.AnswerCells); ok && r.phrase != nil {
 		return []*schema.Field{f}
 	}
 	if r.isHamletForm() {

@@ -52,16 +52,16 @@ func (d *Desk) unerasedID(id string) (string, error) {
 }
 
 // FollowSources has the forms of restricted and erased records erased on all machines, with their workbooks and their
-// answers, also those that arrive later. It drops their drafts on this machine.
+// answers, also those that arrive later. It drops their drafts on this machine, and erased words from the others.
 func (d *Desk) FollowSources(ctx context.Context, sources Holder, eraser Eraser) error {
 	if !d.keepsOwnForms() {
 		return nil
 	}
-	stored, err := ownForms.List(d.Engine)
-	if err != nil || len(stored) == 0 {
+	erased, err := eraser.Ordered(followReason)
+	if err != nil {
 		return err
 	}
-	erased, err := eraser.Ordered(followReason)
+	stored, err := ownForms.List(d.Engine)
 	if err != nil {
 		return err
 	}
@@ -81,7 +81,7 @@ func (d *Desk) FollowSources(ctx context.Context, sources Holder, eraser Eraser)
 			return err
 		}
 	}
-	return nil
+	return d.followAnswers(ctx, erased)
 }
 
 // isWithdrawn reports whether a source's record is restricted or erased.

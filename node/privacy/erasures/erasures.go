@@ -63,6 +63,7 @@ const (
 	// An order may name these collections, although the program keeps them.
 	hamletForms       = "hamlet_forms"
 	provinceDocuments = "province_documents"
+	sentReports       = "report_answers"
 	centreCopies      = "province_records"
 	centreText        = "NoiDung"
 )
@@ -144,16 +145,19 @@ func (s *Service) Order(ctx context.Context, r Request) (orders []crdt.RecordID,
 
 func (s *Service) save(ctx context.Context, r Request) (orders []crdt.RecordID, err error) {
 	var saves []engine.Save
-	// An older program refuses a whole order that names a reason in a book, so those get orders of their own.
-	var records, reasons []Target
+	// An older program refuses a whole order that names a reason in a book or an answer, so those get their own.
+	var records, reasons, answers []Target
 	for _, t := range r.Targets {
 		if t.Collection == closedbooks.Collection {
 			reasons = append(reasons, t)
+		} else if slices.Contains(reports.AnswerCollections(), t.Collection) {
+			isSame := func(other Target) bool { return other.Record == t.Record }
+			answers = append(slices.DeleteFunc(answers, isSame), t)
 		} else {
 			records = append(records, t)
 		}
 	}
-	for _, group := range [][]Target{reasons, records} { // Her name, by which a reason is found, goes last.
+	for _, group := range [][]Target{reasons, answers, records} { // Her name, by which those are found, goes last.
 		for targets := range slices.Chunk(group, targetsPerOrder) {
 			save, err := s.compose(r, targets)
 			if err != nil {
@@ -274,7 +278,7 @@ func (s *Service) encode(t Target) (string, error) {
 // records that the program keeps aren't exempt, since their readable values must go once they are encrypted.
 func mayErase(c *schema.Collection) bool {
 	return c.ID == centreCopies || c.ID == provinceDocuments || c.ID == closedbooks.Collection || c.ID == hamletForms ||
-		slices.Contains(reports.OwnCollections(), c.ID) ||
+		slices.Contains(reports.OwnCollections(), c.ID) || c.ID == sentReports ||
 		(c.Erasable() || c.Secret != nil) && c.Privacy.Keep != schema.KeepForever
 }
 
@@ -301,6 +305,12 @@ func (s *Service) decode(item string) (rule erasure.Rule, err error) {
 	if c, known := s.cfg.LoadedPack.Collection(rule.Collection); known && c.ID == closedbooks.Collection {
 		if reason, ok := c.Field(BookReason); !ok || !slices.Equal(rule.Fields, []uint32{reason.ID}) {
 			return rule, fmt.Errorf("only the reasons in %s can be erased", c.ID)
+		}
+	}
+	if c, known := s.cfg.LoadedPack.Collection(rule.Collection); known && c.ID == sentReports {
+		cells, ok := c.Field(reports.AnswerCells)
+		if !ok || len(words) != 4 || !slices.Equal(rule.Fields, []uint32{cells.ID}) {
+			return rule, fmt.Errorf("only earlier cells in %s can be erased", c.ID)
 		}
 	}
 	if len(words) == 4 {

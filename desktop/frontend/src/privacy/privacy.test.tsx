@@ -52,7 +52,7 @@ it('says what this machine could not search, and that only a leader sees added w
     api: fakeApi({ personHoldings }),
   })
   expect(await screen.findByText('Phiếu đã mã hóa')).toBeDefined()
-  expect(screen.getByText(/Chỉ lãnh đạo xem được nội dung/)).toBeDefined()
+  expect(screen.getByText(/bạn không được xem nội dung/)).toBeDefined()
 })
 
 it.each([

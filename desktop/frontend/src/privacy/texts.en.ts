@@ -20,7 +20,7 @@ export default {
       namesake: 'The same name; may be somebody else',
       unread: 'A file has the words of her name, or her number. This machine hasn’t read all of it, so open it',
     },
-    hidden: 'It is in work that an officer added. Only a leader sees the words, and erasing them changes no score.',
+    hidden: 'It is in a score sheet or a report whose words you may not see. Erasing them changes no figure.',
     findTitle: 'Find what to erase',
     find: 'Find',
     findLabel: 'Record number or identity number',

@@ -19,7 +19,7 @@ export const privacyFirstTexts = defineTexts({
       namesake: 'Trùng họ tên, có thể là người khác',
       unread: 'Tệp có các chữ trong họ tên hoặc có số của người này. Máy này chưa đọc hết tệp; hãy mở tệp để xem',
     },
-    hidden: 'Có trong việc mà một công chức tự khai. Chỉ lãnh đạo xem được nội dung; xóa không làm đổi điểm.',
+    hidden: 'Có trong phiếu chấm điểm hoặc báo cáo mà bạn không được xem nội dung; xóa không làm đổi số liệu.',
     forGood: 'Không thể hoàn tác.',
     reasonHint: 'Ví dụ: theo đơn đề nghị ngày 3/12. Lý do được lưu mãi, nên đừng ghi họ tên hay số của người dân.',
     erased: 'Dữ liệu cá nhân và tệp của hồ sơ này đã bị xóa vĩnh viễn theo lệnh của người quản trị.',

@@ -1,0 +1,83 @@
+package privacy
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/office/reports"
+	"github.com/vungxa/vungxa/node/office/reports/form"
+	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
+	"github.com/vungxa/vungxa/node/testkit"
+)
+
+func (o *office) sent(collection string, n int64, cells string) crdt.RecordID {
+	change := reports.Answer("r1", n, testkit.Must(form.Decode(cells)))
+	change.Collection = collection
+	save := engine.Save{Officer: "Hoa", Class: crdt.ClassRecords, Keeper: reports.Keeper, Changes: []engine.Change{change}}
+	return testkit.Must(o.box.Save(o.t.Context(), save))[0]
+}
+
+// mentionsOf returns the references of what a person's request offers besides her dossier.
+func (o *office) mentionsOf(dossier string) []string {
+	found := matchesOf(testkit.Must(o.Holdings(o.t.Context(), dossier, seesAll)))
+	delete(found, dossier)
+	return slices.Sorted(maps.Keys(found))
+}
+
+func TestAnErasureTakesOnlyHerWordsFromAReportsAnswers(t *testing.T) {
+	for _, collection := range []string{"report_answers", "own_form_answers"} {
+		t.Run(collection, func(t *testing.T) {
+			o := newOffice(t)
+			dossier := o.dossier(name, "MaDoiTuong", number)
+			cells := "B5=" + name + ";" + name + ";Vi Văn Bên, lo thi mau (ốm)|C5=" + number + "|D5=3;4;120,5"
+			ids := []crdt.RecordID{o.sent(collection, 1, cells), o.sent(collection, 2, cells+"|E5=7")}
+			offered := o.mentionsOf(dossier)
+			if len(offered) != 4 {
+				t.Fatalf("offered %q, want her name three times and her number", offered)
+			}
+			hers := slices.Delete(offered, 1, 2) // B6 is a namesake.
+			check(t, o.PassOn(t.Context(), admin, dossier, hers, seesAll))
+			if o.erase("theo đơn của "+name, hers...) == nil {
+				t.Fatal("her name was taken as a reason")
+			}
+			for _, ref := range hers { // A later order must keep what an earlier one has left.
+				check(t, o.erase("theo đơn", ref))
+			}
+			for _, id := range ids {
+				view := testkit.Must(o.box.Get(t.Context(), collection, id))
+				left := strings.Join(fields.List("So").Get(view.Values), "")
+				left = regexp.MustCompile(`\*[a-z]{3}`).ReplaceAllString(left, "*")
+				want := "B5=* * *;" + name + ";Vi Văn Bên, * * * (ốm)|C5=*|D5=3;4;120,5"
+				if strings.TrimSuffix(left, "|E5=7") != want || view.UpdatedBy != "Hoa" {
+					t.Errorf("%s has sent %q, want Hoa and %q", view.UpdatedBy, left, want)
+				}
+				history := strings.Join(testkit.Must(o.box.EverWritten(collection, id))[3], "")
+				if strings.Contains(history, number) || strings.Count(history, name) != 1 {
+					t.Errorf("the history has %q", history)
+				}
+			}
+			if left, waiting := o.mentionsOf(dossier), testkit.Must(o.Requests()); len(left) != 1 || len(waiting) != 0 {
+				t.Errorf("offered %q with %d requests, want only the namesake", left, len(waiting))
+			}
+		})
+	}
+}
+
+func TestAnErasureTakesHerWordsFromAReportsDraft(t *testing.T) {
+	o := newOffice(t)
+	o.sent("report_answers", 1, "B5="+name+";Vi Văn Bên")
+	typed := form.Values{{Row: 5, Col: 2}: name, {Row: 6, Col: 2}: "Vi Văn Bên"}
+	check(t, o.box.PutDraft(":reports", "r1", []byte(asJSON(map[string]any{"Typed": typed, "SentAs": 1}))))
+	check(t, o.erase("theo đơn", o.mentionsOf(o.dossier(name))...))
+	desk := &reports.Desk{Engine: o.box, Pack: o.cfg.Pack, Now: o.Now}
+	check(t, desk.FollowSources(t.Context(), o.box, o.cfg.Erasures))
+	draft, _, err := o.box.Draft(":reports", "r1")
+	if err != nil || strings.Contains(string(draft), name) || !strings.Contains(string(draft), "Vi Văn Bên") {
+		t.Errorf("the draft is %s, %v", draft, err)
+	}
+}
