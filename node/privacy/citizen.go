@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/feature/notices"
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
+	"github.com/vungxa/vungxa/node/office/people/handouts"
 	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
@@ -46,7 +47,8 @@ func (s *Service) recordsAbout(ctx context.Context, ref string, sees sight) ([]h
 		return nil, errNoRecord
 	}
 	var her schema.PersonFields
-	if anchor.c.Person != nil || anchor.c.ID == households.Residents || anchor.c.ID == households.Payments {
+	if anchor.c.Person != nil ||
+		slices.Contains([]string{households.Residents, households.Payments, handouts.Entries}, anchor.c.ID) {
 		her = anchor.c.People()[0]
 	}
 	if anchor.restricted() || anchor.text(her.Name) == "" {

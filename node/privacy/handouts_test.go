@@ -37,7 +37,7 @@ func TestAnErasureTakesHerNameFromAHandoutAndKeepsItsTotals(t *testing.T) {
 		}}))
 	}
 	before := testkit.Must(s.View(id))
-	equal(t, "her names before", strings.Count(asJSON(before), name), 2)
+	equal(t, "her names before", strings.Count(asJSON(before), name), 3) // Her typed name is given twice.
 
 	var offered []string
 	for _, c := range testkit.Must(o.Holdings(t.Context(), resident, seesAll)) {
@@ -77,5 +77,36 @@ func TestTheErasureOfARecipientWithoutARecordReachesHerWholeRow(t *testing.T) {
 	after := asJSON(testkit.Must(s.View(id)))
 	for text, stays := range map[string]bool{name: false, "đang ốm nặng": false, "nhận muộn": true} {
 		equal(t, text, strings.Contains(after, text), stays)
+	}
+}
+
+func TestSomebodyWhoIsOnlyTypedIntoAHandoutCanAskForAnErasure(t *testing.T) {
+	o := newOffice(t)
+	_, neighbour := o.copied(households.Households, households.Household{Head: "Vi Văn Bên", Hamlet: "Hạ"})
+	env := part.Env{Unfiltered: o.box.Engine, Pack: o.cfg.Pack, Scope: o.cfg.OfficeScope, Now: o.Now, Rand: rand.Reader}
+	s := &handouts.Service{Env: env, Roll: benefits.New(benefits.Config{Env: env}).Roll}
+	in := handouts.NewHandout{Key: "key", Title: "Quà Tết", From: households.Households, Money: "600000"}
+	id := testkit.Must(s.Make(t.Context(), "Hoa", in, []string{neighbour.String()})).ID
+	typed := households.IDOf(o.cfg.OfficeScope, handouts.Entries, "typed").String()
+	for _, action := range []handouts.HandoutAction{
+		{Action: "add", Rows: map[string]int64{typed: 0}, Receiver: name},
+		{Action: "pay", Rows: map[string]int64{neighbour.String(): 1}, Receiver: "Hà Văn Xa"},
+	} {
+		testkit.Must(s.Act(t.Context(), "Hoa", id, action))
+	}
+	before := testkit.Must(s.View(id))
+	for _, hamlet := range before.Hamlets {
+		for _, row := range hamlet.Rows {
+			for _, person := range row.Typed {
+				anchor := handouts.Entries + "/" + person.Entry
+				check(t, o.erase("theo đơn", append(o.mentionsOf(anchor), anchor)...))
+			}
+		}
+	}
+	after := testkit.Must(s.View(id))
+	for text, stays := range map[string]bool{name: false, "Hà Văn Xa": false, "Vi Văn Bên": true} {
+		if strings.Contains(asJSON(after), text) != stays || after.Totals != before.Totals {
+			t.Errorf("%s stays: %t, with the totals %v", text, !stays, after.Totals)
+		}
 	}
 }

@@ -81,6 +81,13 @@ type HandoutRow struct {
 	High     HandoutAmount  `json:"high"`
 	Warnings []string       `json:"warnings,omitempty" enum:"ticked_twice,changed_apart,back_apart,late,paid_removed,paid_differs,all_taken_back,died,left,unlisted,casualty,nobody,fewer,nothing,twice,stored_twice"`
 	History  []HandoutEntry `json:"history,omitempty" doc:"Left out while the row is as it was made."`
+	Typed    []HandoutTyped `json:"typed,omitempty" doc:"The people whom the row names without a record."`
+}
+
+// HandoutTyped is somebody whose name was typed in. A request about her data starts from the entry that has it.
+type HandoutTyped struct {
+	Name  string `json:"name"`
+	Entry string `json:"entry"`
 }
 
 // HandoutEntry is something that an officer has entered.
@@ -200,6 +207,12 @@ func (v *survey) show(r *row) HandoutRow {
 	}
 	for _, w := range v.warnings[r.id] {
 		shown.Warnings = append(shown.Warnings, w.kind)
+	}
+	for _, e := range r.entries {
+		name := cmp.Or(e.name, e.proxyName)
+		if name != "" && !slices.ContainsFunc(shown.Typed, func(t HandoutTyped) bool { return t.Name == name }) {
+			shown.Typed = append(shown.Typed, HandoutTyped{name, e.id})
+		}
 	}
 	if first := r.entries[0]; len(r.entries) > 1 || first.kind != listed || first.reason != "" {
 		shown.History = v.history(r)

@@ -6,20 +6,26 @@ import { useApi } from '../../../base/api/queries'
 import { dotted } from '../../../base/format/text'
 import { showDate } from '../../../base/format/time'
 import { useWords } from '../../../base/i18n'
+import { lazyComponent } from '../../../base/loading'
 import { FieldGrid, FormDialog } from '../../../base/ui/Form'
 import { Note } from '../../../base/ui/Note'
 import { Table, type Column } from '../../../base/ui/Table'
+import { privacyFirstTexts } from '../../../privacy/texts.first'
 import { residentsCalls } from '../residents/calls'
 import { isUnpaid, showAmount, ticksOf } from './amounts'
 import { seen, useAct, type Action, type Handout, type Row } from './calls'
 import css from './handouts.module.css'
 import { handoutsTexts } from './texts'
 
+const CitizenRequest = lazyComponent(() => import('../../../privacy/CitizenRequest'), 'CitizenRequest', {
+  quiet: true,
+})
+
 type Entry = NonNullable<Row['history']>[number]
 type Props = { handout: Handout; row: Row; writes: boolean; close: () => void }
 
 export function RowDialog({ handout, row, writes, close }: Props) {
-  const { t, language } = useWords(handoutsTexts)
+  const { t, language } = useWords(handoutsTexts, privacyFirstTexts)
   const api = useApi(residentsCalls)
   const [first] = useState({
     money: String(row.due.money),
@@ -29,6 +35,7 @@ export function RowDialog({ handout, row, writes, close }: Props) {
     rows: seen([row]),
   })
   const [form, setForm] = useState(first)
+  const [asking, setAsking] = useState<NonNullable<Row['typed']>[number]>()
   const act = useAct(handout, close)
   const home = useQuery({
     queryKey: ['records', 'households', 'members', row.household],
@@ -91,6 +98,10 @@ export function RowDialog({ handout, row, writes, close }: Props) {
     },
   ]
   const names = [...new Set(ticks.map(({ officer }) => officer))].join(', ')
+  if (asking) {
+    const back = () => setAsking(undefined)
+    return <CitizenRequest collection="handout_entries" id={asking.entry} name={asking.name} close={back} />
+  }
   return (
     <FormDialog
       title={dotted(row.name || t('handouts.erased'), row.born)}
@@ -125,6 +136,11 @@ export function RowDialog({ handout, row, writes, close }: Props) {
         {isTwice && !differ && button('one')}
         {isTwice && button('two')}
         {maySettle && warnings.some((kind) => kind !== 'ticked_twice' && kind !== 'changed_apart') && button('keep')}
+        {row.typed?.map((person) => (
+          <Button key={person.entry} variant="default" onClick={() => setAsking(person)}>
+            {`${t('privacy.request')}: ${person.name}`}
+          </Button>
+        ))}
       </div>
       {isOpen && (
         <FieldGrid>

@@ -1,8 +1,10 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
+import type { privacyCalls } from '../../../privacy/calls'
 import { draw, fakeApi } from '../../../testkit/render'
 import type { Handout, handoutsCalls, Row } from './calls'
 import { OneHandout } from './OneHandout'
+import { RowDialog } from './RowDialog'
 import { Sheets, toTable } from './Sheets'
 
 const times = (n: number) => ({ money: n * 600_000, goods: n * 22.5 })
@@ -44,6 +46,16 @@ it('exports columns that add up to their totals', () => {
   const last = lines.pop()
   expect(last).toEqual([1_800_000, 67.5, 600_000, 22.5, 1_200_000, 45])
   expect(last?.map((_, i) => lines.reduce((sum, line) => sum + (line[i] ?? 0), 0))).toEqual(last)
+})
+
+it('offers a request about personal data for somebody who was only typed in', async () => {
+  const personHoldings = vi.fn(() => Promise.resolve({ records: [], unsearched: [] }))
+  const row: Row = { ...base, id: 'e', name: 'Lò Thị Mẫu', born: '', typed: [{ name: 'Lò Thị Mẫu', entry: 'e1' }] }
+  await draw(<RowDialog handout={handout} row={row} writes close={() => {}} />, {
+    api: fakeApi<typeof privacyCalls>({ personHoldings }),
+  })
+  fireEvent.click(await screen.findByRole('button', { name: /Yêu cầu về dữ liệu cá nhân/ }))
+  await waitFor(() => expect(personHoldings).toHaveBeenCalledWith('handout_entries', 'e1'))
 })
 
 it('settles a row, and ticks only those selected rows that are unpaid and have someone to sign', async () => {
