@@ -26,8 +26,11 @@ function signerOf(row: Row): string {
   return name ?? (row.status === 'present' || ticksOf(row).length > 0 ? '' : 'Người nhận: ……………')
 }
 
+const paymentsTo = (row: Row) => ticksOf(row).filter(({ tick }) => tick === 'counts').length
+
 const remarkOn = (row: Row) =>
   dotted(
+    paymentsTo(row) > 1 && `phát ${paymentsTo(row)} lần`,
     row.removed === true && 'đã bỏ khỏi danh sách',
     row.warnings?.some((kind) => kind === 'ticked_twice' || kind === 'changed_apart') && 'chưa chốt',
     ticksOf(row).some(({ late }) => late) && 'ghi sau khi khóa đợt',

@@ -58,6 +58,15 @@ it('offers a request about personal data for somebody who was only typed in', as
   await waitFor(() => expect(personHoldings).toHaveBeenCalledWith('handout_entries', 'e1'))
 })
 
+it('marks a row that was paid twice in Excel and on paper', async () => {
+  const history = ['Hoa', 'Đức'].map((officer) => ({ ...tick(officer), tick: 'counts' as const }))
+  const twice = [{ code: 'ha', name: 'Hạ', totals, rows: [{ ...base, id: 'b', name: 'Hờ A Dơ', born: '', history }] }]
+  expect(toTable({ handout, hamlets: twice }).rows[0]?.at(-1)).toBe('phát 2 lần')
+  expect(toTable({ handout, hamlets }).rows[1]?.at(-1)).toBe('chưa chốt')
+  await draw(<Sheets handout={handout} hamlets={twice} />)
+  expect(document.body.textContent).toContain('phát 2 lần')
+})
+
 it('settles a row, and ticks only those selected rows that are unpaid and have someone to sign', async () => {
   const changeHandout = vi.fn(() => Promise.resolve({ id: 'h' }))
   await draw(<OneHandout handout={handout} />, { api: fakeApi<typeof handoutsCalls>({ changeHandout }) })
