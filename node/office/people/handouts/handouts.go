@@ -86,7 +86,7 @@ func (s *Service) Routes() []route.Route {
 				if err := caller.Need(ctx, schema.SeeResidents); err != nil {
 					return HandoutSaved{}, err
 				}
-				found, err := search(ctx, caller, in.Body)
+				found, err := s.search(ctx, caller, &in.Body)
 				if err != nil {
 					return HandoutSaved{}, err
 				}

@@ -12,11 +12,13 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/people/benefits"
 	"github.com/vungxa/vungxa/node/office/people/damages"
 	"github.com/vungxa/vungxa/node/office/people/duplicates"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
 	"github.com/vungxa/vungxa/node/office/people/households"
+	"github.com/vungxa/vungxa/node/office/people/households/listing"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/testkit"
@@ -708,5 +710,27 @@ func TestATickReadsNoMoreInALongerHandout(t *testing.T) {
 	}
 	if few, many := reads(10), reads(40); many > few+few/10 {
 		t.Errorf("a tick takes %d reads, and %d among four times as many rows", few, many)
+	}
+}
+
+func TestAHandoutKeepsWhatItsListLacked(t *testing.T) {
+	a := newOffice(t)
+	home, _ := a.home("Đoài", born(an, 1950))
+	roll := *testkit.Must(a.Roll())
+	roll.Unlisted, roll.Unplaced = []string{"Hạ"}, []string{"Đoài", ""}
+	whole := a.Roll
+	a.Roll = func() (*households.Roll, error) { return &roll, nil }
+	needy := engine.Filter{Field: listing.Poverty, Op: engine.Equal, Value: string(households.Poor)}
+	caller := route.Caller{Query: func(context.Context, string, route.SearchBody) (engine.Query, error) {
+		return engine.Query{Collection: households.Households, Filters: []engine.Filter{needy}}, nil
+	}}
+	in := gifts
+	in.Only = []string{home}
+	list := testkit.Must(a.search(t.Context(), caller, &in))
+	a.make(in, list...)
+	a.Roll = whole
+	v := a.laptop("Đức").view()
+	if v.Gaps == nil || v.Gaps.Unlisted != 1 || v.Gaps.Unplaced != 2 || v.Totals.Rows != 1 || len(v.History) > 0 {
+		t.Errorf("the hand-out is %+v with the gaps %+v, want one hamlet and two poverty rows", v, v.Gaps)
 	}
 }

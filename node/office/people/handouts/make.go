@@ -3,13 +3,16 @@ package handouts
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/people/damages"
 	"github.com/vungxa/vungxa/node/office/people/households"
+	"github.com/vungxa/vungxa/node/office/people/households/listing"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
@@ -32,15 +35,40 @@ type NewHandout struct {
 	Unit      string `json:"unit,omitempty" maxLength:"20"`
 	Quantity  string `json:"quantity,omitempty" maxLength:"32" doc:"As typed, such as 22,5."`
 	GoodsEach bool   `json:"goods_each,omitempty" doc:"For each member of a household."`
+
+	gaps HandoutGaps
 }
 
-// search returns the IDs of all records in the list that a hand-out is made from.
-func search(ctx context.Context, caller route.Caller, in NewHandout) (found []string, err error) {
-	if in.From == damages.Collection || len(in.Only) > 0 {
+// HandoutGaps says whom a list may have lacked when a hand-out was made of it.
+type HandoutGaps struct {
+	Unlisted int `json:"unlisted" doc:"The hamlets that no list of residents covered."`
+	Unplaced int `json:"unplaced" doc:"The poverty lists' rows without a household."`
+	Unknown  int `json:"unknown" doc:"The rows of which it wasn't known whether they belong in the list."`
+}
+
+// gapsFormat is what an entry of the kind kept is about, if it belongs to no row.
+const gapsFormat = "gaps %d %d %d"
+
+func (e *entry) gaps() (g HandoutGaps, ok bool) {
+	_, notGaps := fmt.Sscanf(strings.Join(e.about, " "), gapsFormat, &g.Unlisted, &g.Unplaced, &g.Unknown)
+	return g, notGaps == nil
+}
+
+// search returns the IDs of all records in the list that a hand-out is made from, and notes its gaps in the request.
+func (s *Service) search(ctx context.Context, caller route.Caller, in *NewHandout) (found []string, err error) {
+	if in.From == damages.Collection {
 		return in.Only, nil
 	}
 	q, err := caller.Query(ctx, in.From, in.Search)
-	for q.Cursor, q.Limit = "", engine.MaxPage; err == nil; {
+	if err != nil {
+		return nil, err
+	}
+	q.Cursor, q.Limit = "", engine.MaxPage
+	tally, err := listing.Searcher{Index: s.Unfiltered, Pack: s.Pack, Roll: s.Roll}.Tally(q)
+	if in.gaps = (HandoutGaps{tally.Unlisted, tally.Unplaced, tally.Unknown}); len(in.Only) > 0 {
+		return in.Only, err
+	}
+	for err == nil {
 		var page engine.Page
 		page, err = caller.Records.Search(ctx, q)
 		for _, record := range page.Items {
@@ -84,9 +112,13 @@ func (s *Service) Make(ctx context.Context, officer string, in NewHandout, list 
 	if err != nil {
 		return made, err
 	}
+	if g := in.gaps; g != (HandoutGaps{}) {
+		about := fmt.Sprintf(gapsFormat, g.Unlisted, g.Unplaced, g.Unknown)
+		entries = append(entries, &entry{kind: kept, about: strings.Fields(about)})
+	}
 	key := in.Key // With the rows in it, a second try continues the first only if the list is still the same.
 	for _, e := range entries {
-		key = digest(key, e.row, e.kind, e.share, e.counted)
+		key = digest(key, e.row, e.kind, e.share, e.counted, e.about)
 	}
 	made.ID = households.IDOf(s.Scope, Collection, key).String()
 	var changes []engine.Change

@@ -28,6 +28,7 @@ type HandoutView struct {
 	Begun   bool   `json:"begun" doc:"Paying has begun, so a change needs a reason."`
 	Closed  bool   `json:"closed"`
 
+	Gaps    *HandoutGaps    `json:"gaps,omitempty"`
 	Totals  HandoutTotals   `json:"totals"`
 	Hamlets []HandoutHamlet `json:"hamlets" nullable:"false"`
 	History []HandoutEntry  `json:"history,omitempty" doc:"Its closings and reopenings."`
@@ -166,11 +167,18 @@ func (s *Service) List() (Handouts, error) {
 }
 
 func (v *survey) summary() HandoutView {
+	var gaps *HandoutGaps
+	for _, e := range ofKind(v.own, kept) {
+		if g, ok := e.gaps(); ok {
+			gaps = &g
+		}
+	}
+	closings := ofKind(v.own, closed, reopened)
 	return HandoutView{
 		ID: v.id, Version: len(v.all), Title: text(v.values, "Ten"), Day: text(v.values, "Ngay"),
 		People: v.flag("TheoNguoi"), Goods: text(v.values, "Hang"), Unit: text(v.values, "DonVi"),
 		Begun: len(ofKind(v.all, paid)) > 0, Closed: len(v.closings()) > 0, Hamlets: []HandoutHamlet{},
-		Totals: v.totals(slices.Collect(maps.Values(v.rows))), History: v.history(&row{entries: v.own}),
+		Totals: v.totals(slices.Collect(maps.Values(v.rows))), History: v.history(&row{entries: closings}), Gaps: gaps,
 	}
 }
 

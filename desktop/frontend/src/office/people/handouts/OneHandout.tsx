@@ -8,6 +8,7 @@ import { dotted } from '../../../base/format/text'
 import { useWords } from '../../../base/i18n'
 import { ExportMenu, type Offer } from '../../../base/ui/ExportMenu'
 import { MoreMenu } from '../../../base/ui/MoreMenu'
+import { Note } from '../../../base/ui/Note'
 import { Page } from '../../../base/ui/Page'
 import { PrintOnce } from '../../../base/ui/Paper'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
@@ -27,6 +28,7 @@ import { handoutsTexts } from './texts'
 type Line = Row & { title: string; hamlet: string }
 
 const tabs = ['review', 'unpaid', 'paid', 'rows'] as const
+const gapKinds = ['unlisted', 'unplaced', 'unknown'] as const
 const holds = {
   review: (row: Row) => row.warnings !== undefined,
   unpaid: isUnpaid,
@@ -52,6 +54,7 @@ export function OneHandout({ handout }: { handout: Handout }) {
   const act = useAct(handout, () => select([]))
   const hamlet = handout.hamlets.find(({ code }) => `:${code}` === place)
   const hamlets = hamlet ? [hamlet] : handout.hamlets
+  const { gaps } = handout
   const { totals } = hamlet ?? handout
   const all = hamlets.flatMap(({ name, rows }) =>
     rows.map((row): Line => ({ ...row, title: row.name || t('handouts.erased'), hamlet: name })),
@@ -147,6 +150,13 @@ export function OneHandout({ handout }: { handout: Handout }) {
         </>
       }
     >
+      {gaps && (
+        <Note tone="wait">
+          {t('handouts.gaps.lead', {
+            reasons: dotted(...gapKinds.map((kind) => gaps[kind] > 0 && t(`handouts.gaps.${kind}`, { n: gaps[kind] }))),
+          })}
+        </Note>
+      )}
       <div className={css.figures}>
         {tabs.map((name) => (
           <button key={name} type="button" aria-pressed={name === tab && typed === ''} onClick={() => show(name)}>

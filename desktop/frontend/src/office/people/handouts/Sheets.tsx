@@ -36,6 +36,17 @@ const remarkOn = (row: Row) =>
     ticksOf(row).some(({ late }) => late) && 'ghi sau khi khóa đợt',
   )
 
+/** Says whom the list may have lacked when the hand-out was made, or is empty. */
+function gapsOf({ gaps }: Handout): string {
+  if (!gaps) return ''
+  const reasons = dotted(
+    gaps.unlisted > 0 && `${gaps.unlisted} thôn thiếu danh sách nhân khẩu`,
+    gaps.unplaced > 0 && `${gaps.unplaced} dòng hộ nghèo chưa rõ là hộ nào`,
+    gaps.unknown > 0 && `${gaps.unknown} dòng chưa rõ có thuộc diện hay không`,
+  )
+  return `Danh sách có thể còn thiếu người. Lúc lập: ${reasons}`
+}
+
 /** The kinds of amount that the hand-out has. */
 function kindsOf({ goods, unit, totals: { planned, high } }: Handout) {
   const money = { of: 'money', heading: 'Số tiền (đồng)', show: showCount } as const
@@ -131,11 +142,14 @@ function Headings({ names }: { names: string[] }) {
 function InWords({ handout, totals: { planned, paid, low, high } }: { handout: Handout; totals: Totals }) {
   const isSettled = low.money === high.money && low.goods === high.goods
   return (
-    <p className={css.inWords}>
-      {planned.money > 0 && `Tổng số tiền (bằng chữ): ${capital(inWords(planned.money))} đồng. `}
-      {paid > 0 && `Đã phát: ${showAmount(handout, 'vi', low, high)}`}
-      {paid > 0 && (isSettled ? low.money > 0 && ` (${inWords(low.money)} đồng).` : ' (chưa chốt).')}
-    </p>
+    <>
+      <p className={css.inWords}>
+        {planned.money > 0 && `Tổng số tiền (bằng chữ): ${capital(inWords(planned.money))} đồng. `}
+        {paid > 0 && `Đã phát: ${showAmount(handout, 'vi', low, high)}`}
+        {paid > 0 && (isSettled ? low.money > 0 && ` (${inWords(low.money)} đồng).` : ' (chưa chốt).')}
+      </p>
+      {handout.gaps && <p className={css.inWords}>{gapsOf(handout)}</p>}
+    </>
   )
 }
 
@@ -157,6 +171,7 @@ export function toTable({ handout, hamlets }: Props): Table {
       return [...who, ...cells(dueTo(row), row.low, row.high), signerOf(row), by.join('; '), remarkOn(row)]
     }),
   )
-  const last = ['Tổng cộng', '', '', totals.members, ...cells(totals.planned, totals.low, totals.high), '', '', '']
+  const sums = cells(totals.planned, totals.low, totals.high)
+  const last = ['Tổng cộng', '', '', totals.members, ...sums, '', '', gapsOf(handout)]
   return { columns: headings.map((heading) => ({ heading, moment: false })), rows: [...rows, last] }
 }

@@ -67,6 +67,19 @@ it('marks a row that was paid twice in Excel and on paper', async () => {
   expect(document.body.textContent).toContain('phát 2 lần')
 })
 
+it('says on the screen, on paper and in Excel whom its list may have lacked', async () => {
+  const short = { ...handout, gaps: { unlisted: 1, unplaced: 2, unknown: 0 } }
+  const said = /có thể còn thiếu người.*1 thôn.*2 dòng hộ nghèo/
+  expect(toTable({ handout: short, hamlets }).rows.at(-1)?.at(-1)).toMatch(said)
+  await draw(
+    <>
+      <OneHandout handout={short} />
+      <Sheets handout={short} hamlets={hamlets} />
+    </>,
+  )
+  expect(await screen.findAllByText(said)).toHaveLength(2)
+})
+
 it('settles a row, and ticks only those selected rows that are unpaid and have someone to sign', async () => {
   const changeHandout = vi.fn(() => Promise.resolve({ id: 'h' }))
   await draw(<OneHandout handout={handout} />, { api: fakeApi<typeof handoutsCalls>({ changeHandout }) })

@@ -7,6 +7,12 @@ export default {
     none: 'None yet. Filter the households or the people, and press “Make a hand-out”.',
     noRows: 'There are no rows.',
     erased: '(name erased)',
+    gaps: {
+      lead: 'The list may lack people. When it was made: {{reasons}}',
+      unlisted: 'hamlets without a list of residents: {{n}}',
+      unplaced: 'poverty rows without a household: {{n}}',
+      unknown: 'rows that may belong in it: {{n}}',
+    },
     head: 'Head',
     born: 'Born',
     hamlet: 'Hamlet',

@@ -7,6 +7,12 @@ export const handoutsTexts = defineTexts({
     none: 'Chưa có đợt nào. Hãy lọc danh sách hộ hoặc nhân khẩu, rồi bấm “Lập đợt cấp phát”.',
     noRows: 'Không có dòng nào.',
     erased: '(đã xóa tên)',
+    gaps: {
+      lead: 'Danh sách có thể còn thiếu người. Lúc lập: {{reasons}}',
+      unlisted: '{{n}} thôn thiếu danh sách nhân khẩu',
+      unplaced: '{{n}} dòng hộ nghèo chưa rõ là hộ nào',
+      unknown: '{{n}} dòng chưa rõ có thuộc diện hay không',
+    },
     head: 'Chủ hộ',
     born: 'Năm sinh',
     hamlet: 'Thôn',
