@@ -148,7 +148,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office|province, d.newMergers),
 		part.Wired(office|province, d.newDispatch),
 		part.Wired(office, d.newHamletForms).If(d.packHas(hamletforms.Collection)),
-		part.Plain(office, hamletquestions.New).If(d.packHas(hamletquestions.Collection)),
+		part.Wired(office, d.newHamletQuestions).If(d.packHas(hamletquestions.Collection)),
 		part.Wired(province, d.newQuestionIntake).If(d.packHas(hamletquestions.Collection)),
 		part.Wired(office|province, d.newHamletDangers).If(d.packHas(hamletforms.Collection)),
 		part.Wired(office, d.newResidents).If(keepsHouseholds),

@@ -17,3 +17,7 @@ func (d *Daemon) newHamletForms() *hamletforms.Service {
 	}
 	return forms
 }
+
+func (d *Daemon) newHamletQuestions() *hamletquestions.Service {
+	return &hamletquestions.Service{Env: d.env(), Erasures: d.erasures()}
+}

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -41,6 +42,18 @@ type Holder interface {
 }
 
 func isErasedForm(values map[string]any) bool { return requests.Title.Get(values) == "" }
+
+// ErasedOwnForms returns the IDs of the own forms that are erased.
+func ErasedOwnForms(records fields.Records, pack *schema.Pack) (ids []string, err error) {
+	if _, known := pack.Collection(ownForms.Name()); !known {
+		return nil, nil
+	}
+	erased, err := ownForms.Where(records, func(form engine.Placed) bool { return isErasedForm(form.Values) })
+	for _, form := range erased {
+		ids = append(ids, requests.Report.Get(form.Values))
+	}
+	return ids, err
+}
 
 // unerasedID returns id, or the next one if that form is erased, since its fields stay closed for good.
 func (d *Desk) unerasedID(id string) (string, error) {

@@ -6,12 +6,14 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/loop"
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/feature/queues"
+	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
@@ -21,6 +23,7 @@ import (
 // Service is the feature at an office. Only its routes check rights.
 type Service struct {
 	part.Env
+	Erasures reports.Eraser // Only the loops need it.
 
 	saving sync.Mutex // held from reading a grid until a change to it is saved
 }
@@ -32,6 +35,7 @@ func New(env part.Env) *Service { return &Service{Env: env} }
 func (s *Service) Part() part.Part {
 	return part.Part{Name: "hamletquestions", Queues: []queues.Source{s.differing}, Loops: []loop.Loop{
 		{Name: "hamletquestions.acknowledge", Run: s.Acknowledge, Watch: []string{answers.Name()}},
+		{Name: "hamletquestions.follow", Run: s.FollowForms, Watch: []string{Collection, "erasures"}, Every: time.Hour},
 	}}
 }
 

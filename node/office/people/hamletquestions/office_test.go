@@ -19,6 +19,8 @@ import (
 	"github.com/vungxa/vungxa/node/feature/part/parttest"
 	"github.com/vungxa/vungxa/node/office/dossiers/slips/slipcode"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/office/reports"
+	"github.com/vungxa/vungxa/node/office/reports/stock"
 	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
@@ -402,6 +404,41 @@ func TestErasingTheWordsLeavesTheNumbers(t *testing.T) {
 	grid := w.grid(w.box, id)
 	if grid.Request.Title != "" || grid.Rows[0].Cells[2].Value != "" || grid.Totals[0].Sum != 7 {
 		t.Errorf("the grid is %+v", grid)
+	}
+}
+
+func TestRequestsLoseTheirWordsWithTheFormThatTheyWereAskedFor(t *testing.T) {
+	w := newColdWeek(t)
+	eraser := erasures.New(erasures.Config{Env: w.box.Env, LoadedPack: w.pack})
+	w.box.Erasures = eraser
+	forms := &reports.Desk{Engine: w.box.node, Pack: w.box.Pack, Now: w.Now}
+	document := w.box.node.Create("documents", map[string]any{"TrichYeu": "V/v xác minh"})
+	order := reports.Order{
+		Template: testkit.Must(stock.Bytes("BIỂU\n!Chỉ tiêu|Số lượng\n|Trâu|\n|Bò|")),
+		Title:    "Biểu", From: "2026-11-01", To: "2026-11-30",
+	}
+	source := reports.FormSource{Collection: "documents", Record: document.String(), File: "f1"}
+	asked := w.request()
+	asked.Report = testkit.Must(forms.AddOwn(t.Context(), "Hoa", order, source))
+	early, other := testkit.Must(w.box.Ask(t.Context(), "Hoa", asked)), w.ask()
+	w.phone(early, "Hạ", map[string]string{"1": "7"})
+	late := testkit.Must(w.laptop.Ask(t.Context(), "Đức", asked))
+	testkit.Check(t, w.box.FollowForms(t.Context()))
+	testkit.Check(t, eraser.OrderAll(t.Context(), auth.Officer{Name: "Hoa"}, "Theo đơn", "documents",
+		[]crdt.RecordID{document}, []string{"TrichYeu"}))
+	testkit.Check(t, forms.FollowSources(t.Context(), w.box.node, eraser))
+	for range 2 {
+		testkit.Check(t, w.box.FollowForms(t.Context()))
+		w.Sync(w.box.node, w.laptop.node)
+	}
+	w.Sync(w.box.node, w.province)
+	for id, stays := range map[string]bool{early: false, late: false, other: true} {
+		if r := w.grid(w.box, id).Request; (r.Title != "") != stays || (r.Questions[0].Label != "") != stays {
+			t.Errorf("a request is %+v, want its words: %t", r, stays)
+		}
+	}
+	if sum := w.grid(w.box, early).Totals[0].Sum; sum != 7 {
+		t.Errorf("the total is %v, want 7", sum)
 	}
 }
 
