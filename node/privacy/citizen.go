@@ -318,7 +318,7 @@ func (s *Service) Requests() ([]ErasureRequest, error) {
 		request.By = fields.Text(fieldBy).Get(r.Values)
 		for _, ref := range fields.List(fieldRecords).Get(r.Values) {
 			// A record that hasn't arrived yet, or can't be read, is listed once it can be.
-			held, err := s.get(ref)
+			held, err := s.requested(ref)
 			if err != nil || held.whollyErased() {
 				continue
 			}

@@ -14,6 +14,20 @@ import (
 
 func (r record) isHamletForm() bool { return r.c.ID == hamletforms.Collection }
 
+// requested is like [Service.get] for a record that somebody has asked to erase. A form that went only for being
+// settled still needs an order, because that takes its later corrections with it.
+func (s *Service) requested(ref string) (record, error) {
+	r, err := s.get(ref)
+	if err != nil || !r.isHamletForm() || !r.erased() {
+		return r, err
+	}
+	ordered, err := s.cfg.Erasures.Ordered(hamletforms.SettledReason)
+	if !ordered[r.ID] {
+		r.Erased = nil
+	}
+	return r, err
+}
+
 // inHamletForms returns the forms that have a person's name or number.
 func (s *Service) inHamletForms(clues []clue) (hits []hit, err error) {
 	pack := s.cfg.Pack()

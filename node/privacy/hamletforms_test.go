@@ -138,3 +138,22 @@ func TestACitizensRequestErasesTheWordsOfAQuestionAndAnAnswerThatNameHer(t *test
 		t.Errorf("the question has %v, and the answer %v", q, a)
 	}
 }
+
+// The order is what takes a later correction with it, so it is needed although the form is empty.
+func TestARequestForAFormThatWentForBeingSettledIsStillOrdered(t *testing.T) {
+	o := newOffice(t)
+	form := o.record(o.hamletForm(o.Province("00001"), name))
+	check(t, o.cfg.Erasures.OrderAll(t.Context(), admin, hamletforms.SettledReason, hamletforms.Collection,
+		[]crdt.RecordID{form.ID}, hamletforms.PersonalFields()))
+	check(t, o.passOnForm(t.Context(), admin, form.ID.String(), seesAll))
+	if waiting := testkit.Must(o.Requests()); len(waiting) != 1 {
+		t.Errorf("the administrator finds %+v", waiting)
+	}
+	if err := o.erase("Theo đơn đề nghị", form.ref()); err != nil {
+		t.Fatal(err)
+	}
+	ordered, waiting := testkit.Must(o.cfg.Erasures.Ordered(hamletforms.SettledReason)), testkit.Must(o.Requests())
+	if !ordered[form.ID] || len(waiting) > 0 || o.erase("Theo đơn đề nghị", form.ref()) == nil {
+		t.Errorf("it is ordered: %t, and %+v waits, or it was ordered twice", ordered[form.ID], waiting)
+	}
+}

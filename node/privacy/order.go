@@ -91,7 +91,7 @@ func (s *Service) Plan(ctx context.Context, refs []string) (plan ErasurePlan, er
 	}
 	var queue []record
 	for _, ref := range refs {
-		r, err := s.get(ref)
+		r, err := s.requested(ref)
 		if err != nil {
 			return plan, err
 		}

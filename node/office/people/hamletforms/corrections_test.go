@@ -321,7 +321,7 @@ func TestALateCorrectionIsErasedUnlessItsFormWentOnlyForBeingSettled(t *testing.
 	testkit.Check(t, n.box.erase(t.Context(), by, "Theo đơn", []crdt.RecordID{waiting, returned}))
 	testkit.Check(t, n.box.giveFormBack(returned))
 	testkit.Check(t, n.box.giveFormBack(settled))
-	testkit.Check(t, n.box.erase(t.Context(), by, settledReason, []crdt.RecordID{settled}))
+	testkit.Check(t, n.box.erase(t.Context(), by, SettledReason, []crdt.RecordID{settled}))
 	for old, goes := range map[crdt.RecordID]bool{waiting: true, returned: true, settled: false} {
 		n.wantErased(n.arrived(DamageForm, answering("ChuHo", chu), correcting(old)), stateWaiting, goes)
 	}

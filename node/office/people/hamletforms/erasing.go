@@ -13,10 +13,10 @@ import (
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
-// The reasons of this package's orders to erase.
+// The reasons of this package's orders to erase. One for SettledReason takes no later correction with it.
 const (
 	followReason  = "Xóa phiếu từ thôn theo hồ sơ của phiếu"
-	settledReason = "Xóa các phiếu từ thôn đã xử lý xong"
+	SettledReason = "Xóa các phiếu từ thôn đã xử lý xong"
 )
 
 // PersonalFields names what an erasure removes from a form. Its hamlet, its counts and its state stay.
@@ -99,9 +99,9 @@ func (s *Service) eraseSettled(
 		return HamletErased{}, err
 	}
 	by := caller.Officer
-	act := audit.Act{Kind: audit.Erase, By: by.Name, About: fmt.Sprint(len(all), " phiếu từ thôn"), Why: settledReason}
+	act := audit.Act{Kind: audit.Erase, By: by.Name, About: fmt.Sprint(len(all), " phiếu từ thôn"), Why: SettledReason}
 	if err := s.Audit(ctx, act); err != nil {
 		return HamletErased{}, err
 	}
-	return HamletErased{len(all)}, s.erase(ctx, by, settledReason, all)
+	return HamletErased{len(all)}, s.erase(ctx, by, SettledReason, all)
 }

@@ -34,7 +34,7 @@ func (s *Service) Follow(ctx context.Context) error {
 	if len(x.rows) == 0 || err != nil {
 		return err
 	}
-	erased, err := s.Erasures.Ordered(settledReason) // Tidying up takes no later correction with it.
+	erased, err := s.Erasures.Ordered(SettledReason) // Tidying up takes no later correction with it.
 	hasChanged := s.changesUntil(now)
 	var due []crdt.RecordID
 	for _, first := range x.firsts() {

@@ -50,9 +50,7 @@ export function HamletFormDialog({ id, close, onEntered }: Props) {
           {t('inbound.reopen')}
         </Button>
       )}
-      {(!form.erased || form.record) && (
-        <MoreMenu actions={[{ label: t('privacy.passOn'), run: () => passOn.mutate(), destroys: true }]} />
-      )}
+      <MoreMenu actions={[{ label: t('privacy.passOn'), run: () => passOn.mutate(), destroys: true }]} />
     </>
   )
   const content = (form: HamletFormDetails) =>
