@@ -8,8 +8,10 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/office/reports/form"
+	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/testkit"
@@ -18,7 +20,8 @@ import (
 func (o *office) sent(collection string, n int64, cells string) crdt.RecordID {
 	change := reports.Answer("r1", n, testkit.Must(form.Decode(cells)))
 	change.Collection = collection
-	save := engine.Save{Officer: "Hoa", Class: crdt.ClassRecords, Keeper: reports.Keeper, Changes: []engine.Change{change}}
+	save := engine.Save{Officer: "Hoa", Class: crdt.ClassRecords, Keeper: reports.Keeper}
+	save.Changes = []engine.Change{change}
 	return testkit.Must(o.box.Save(o.t.Context(), save))[0]
 }
 
@@ -65,6 +68,30 @@ func TestAnErasureTakesOnlyHerWordsFromAReportsAnswers(t *testing.T) {
 				t.Errorf("offered %q with %d requests, want only the namesake", left, len(waiting))
 			}
 		})
+	}
+}
+
+func TestTwoMachinesEraseDifferentPeopleInAnAnswerThatTheProvinceHas(t *testing.T) {
+	o := newOffice(t)
+	id := o.sent("report_answers", 1, "B5="+name+";Vi Văn Bên|D5=3;4")
+	hers, his := o.dossier(name), o.dossier("Vi Văn Bên")
+	province, laptop := o.Province("00001"), o.on(o.Laptop("00001"))
+	o.Sync(o.box, province)
+	o.Sync(o.box, laptop.box)
+	check(t, o.erase("theo đơn", o.mentionsOf(hers)...))
+	check(t, laptop.erase("theo đơn", laptop.mentionsOf(his)...))
+	o.Sync(o.box, laptop.box)
+	check(t, o.cfg.Erasures.Apply(t.Context()))
+	// Each machine's version still has the other's citizen, and a search finds both.
+	check(t, o.erase("theo đơn", append(o.mentionsOf(hers), o.mentionsOf(his)...)...))
+	o.Sync(o.box, province)
+	env := part.Env{Unfiltered: province.Engine, Now: o.Now, Pack: o.cfg.Pack}
+	check(t, erasures.New(erasures.Config{Env: env, LoadedPack: o.cfg.Pack()}).Apply(t.Context()))
+	history := testkit.Must(province.EverWritten("report_answers", id))[3]
+	sent := asJSON(testkit.Must(province.Get(t.Context(), "report_answers", id)).Values)
+	if all := sent + strings.Join(history, ""); strings.Contains(all, "Mẫu") || strings.Contains(all, "Bên") ||
+		!strings.Contains(sent, "D5=3;4") {
+		t.Errorf("the province has %q", all)
 	}
 }
 

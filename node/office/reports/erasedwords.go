@@ -65,8 +65,8 @@ func Phrases(cell form.Ref, text, wanted string) (all []Phrase) {
 // In returns the phrase's words in its cell's text, or "" if they are erased or aren't there.
 func (p Phrase) In(text string) string {
 	words := cellWord.FindAllStringIndex(text, -1)
-	if p.From < 0 || p.From >= p.To || p.To > len(words) ||
-		!slices.ContainsFunc(words[p.From:p.To], func(at []int) bool { return !erasedWord.MatchString(text[at[0]:at[1]]) }) {
+	isLeft := func(at []int) bool { return !erasedWord.MatchString(text[at[0]:at[1]]) }
+	if p.From < 0 || p.From >= p.To || p.To > len(words) || !slices.ContainsFunc(words[p.From:p.To], isLeft) {
 		return ""
 	}
 	return text[words[p.From][0]:words[p.To-1][1]]
