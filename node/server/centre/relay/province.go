@@ -46,7 +46,7 @@ type Status struct {
 	State    string `json:"state" enum:"queued,unable,waiting,passed,declined,ended,dropped" doc:"Of this edition."`
 	Communes int    `json:"communes" doc:"How many joined communes it was passed on to."`
 	Arrived  int    `json:"arrived" doc:"How many of them have signed for it, as the province last wrote it."`
-	Timely   int    `json:"timely,omitempty" doc:"At the centre: how many had signed for a directive in its first week."`
+	Timely   int    `json:"timely,omitempty" doc:"At the centre: how many had a directive in its first week."`
 }
 
 // timelyWithin is how soon a commune must have a directive for the weeks after it to show its effect.

@@ -11,7 +11,7 @@ export default {
     coversCommunes:
       'These figures cover only the communes listed below. The centre uses the whole province’s totals, so its values and ranges may differ.',
     unreceived:
-      'Fewer than half of the communes are known to have had it in its first week, so the figures don’t show its effect.',
+      'Under half of the communes are known to have got it within a week, so the figures don’t show its effect.',
     silent: 'no figures for over a week',
     few: 'few records, so the figure moves by chance',
   },
