@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/records/facts/undo"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
+	"github.com/vungxa/vungxa/node/records/views/derived"
 )
 
 // Steps returns the steps that this officer is offered for a record, and the next one among them. next is nil while it
@@ -85,7 +86,7 @@ func (o *Office) turn(c *schema.Collection, values map[string]any, steps []recep
 		if err != nil {
 			return t, err
 		}
-		t.holds = duties[holder.ID].standIn == o.Me.ID
+		t.holds = duties[holder.ID].StandIn == o.Me.ID
 	}
 	if slices.ContainsFunc(steps, func(s reception.Step) bool { return s.Approves }) {
 		if t.approves, err = o.Approves(c, values); err != nil {
@@ -153,19 +154,22 @@ func (o *Office) officer(name string) (auth.Officer, bool) {
 
 // duty is what an officer's record says about her work.
 type duty struct {
-	fields  []string // codes of the list of fields of work
-	standIn string
+	Fields  []string // codes of the list of fields of work
+	StandIn string
 }
 
-// duties returns the officers' duties by sign-in name.
+// duties returns the officers' duties by sign-in name. They are kept, because each row of a list asks for them.
 func (o *Office) duties() (map[string]duty, error) {
-	all := map[string]duty{}
-	err := o.Engine.EachRecord("officers", func(_ crdt.RecordID, _ int64, values map[string]any) error {
-		work := fields.List("LinhVuc").Get(values)
-		all[fields.Text("TenDangNhap").Get(values)] = duty{work, fields.Text("NguoiThay").Get(values)}
-		return nil
+	const collection = "officers"
+	return derived.Get(derived.Of(o.Engine), "duties", func() (map[string]duty, []derived.Source, error) {
+		all := map[string]duty{}
+		err := o.Engine.EachRecord(collection, func(_ crdt.RecordID, _ int64, values map[string]any) error {
+			work := fields.List("LinhVuc").Get(values)
+			all[fields.Text("TenDangNhap").Get(values)] = duty{work, fields.Text("NguoiThay").Get(values)}
+			return nil
+		})
+		return all, []derived.Source{derived.Collection(collection)}, err
 	})
-	return all, err
 }
 
 // specialist returns the officer whose field of work a record belongs to, or the zero value. Among several, the officer
@@ -174,14 +178,14 @@ func (o *Office) specialist(c *schema.Collection, values map[string]any) (found 
 	duties, err := o.duties()
 	pack := o.Desk.Pack()
 	candidates := slices.DeleteFunc(slices.Clone(o.Officers), func(other auth.Officer) bool {
-		return len(duties[other.ID].fields) == 0 || !slices.Contains(pack.Rights(other.Roles), schema.Write)
+		return len(duties[other.ID].Fields) == 0 || !slices.Contains(pack.Rights(other.Roles), schema.Write)
 	})
 	if err != nil || len(candidates) == 0 {
 		return found, err
 	}
 	field, err := o.fieldOfWork(c, values)
 	for _, other := range candidates {
-		if !slices.ContainsFunc(duties[other.ID].fields, func(code string) bool { return o.covers(code, field) }) {
+		if !slices.ContainsFunc(duties[other.ID].Fields, func(code string) bool { return o.covers(code, field) }) {
 			continue
 		}
 		if other.ID == o.Me.ID && !pack.Oversees(other.Roles) {

@@ -1,6 +1,8 @@
 package workflow_test
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -347,4 +349,29 @@ func TestOnlyWhoDecidesNeedsToReadALeadersQueue(t *testing.T) {
 	testkit.Equal(t, "a clerk without a leader", alone.office(clerk).MayDecideIn(signing), true)
 	tasks, _ := testkit.Pack(t).Collection("tasks")
 	testkit.Equal(t, "her own tasks", led.office(clerk).MayDecideIn(workflow.ApprovalQueues(tasks)[0]), true)
+}
+
+func TestStepsReadTheOfficersOnlyAfterOneHasChanged(t *testing.T) {
+	r := newDossier(t, clerk, specialist, chairman)
+	r.giveField(chairman, "other")
+	v := r.view()
+	assigns := false
+	list := func() {
+		mine, _, err := r.office(clerk).Steps(v)
+		testkit.Check(t, err)
+		assigns = slices.ContainsFunc(mine, func(s reception.Step) bool { return s.Assigns })
+	}
+	list()
+	few := r.node.Reads(list)
+	for i := range 10 {
+		r.giveField(auth.Officer{ID: fmt.Sprint("officer", i), Name: "Mẫu"}, "other")
+	}
+	list()
+	if many := r.node.Reads(list); many != few || assigns {
+		t.Errorf("the steps take %d reads with 1 officer and %d with 11; assigning is offered: %v", few, many, assigns)
+	}
+	r.giveField(specialist, "Hộ tịch")
+	if list(); !assigns {
+		t.Error("the steps have missed an officer's new field of work")
+	}
 }
