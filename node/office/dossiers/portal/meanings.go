@@ -2,6 +2,8 @@ package portal
 
 import (
 	"context"
+	"crypto/sha256"
+	"fmt"
 	"maps"
 	"reflect"
 	"slices"
@@ -150,28 +152,45 @@ func (g *glossary) confirm(presumed []follower) (all []follower, err error) {
 	return all, nil
 }
 
-// follow saves the meanings in the given dossiers, or in all if only is nil. It returns the IDs of those that have
-// another procedure or officer now. It computes no deadline or fee, and what the officer may see doesn't matter.
-func (g *glossary) follow(ctx context.Context, only []crdt.RecordID) (changed []string, err error) {
-	c, store, due := g.dossiers, g.importer.Store, map[string][]follower{}
+// digest stands for all that [glossary.eachDue] reads of a stored glossary.
+func (g *glossary) digest() [sha256.Size]byte {
+	channels := map[string]string{}
+	for _, s := range slices.Backward(g.systems) {
+		channels[s.ID] = s.Channel
+	}
+	return sha256.Sum256(fmt.Appendf(nil, "%#v", []any{g.meanings, g.officers, g.columns, channels, len(g.systems)}))
+}
+
+// eachDue calls f with the fields that aren't in step, in the given dossiers or in all if only is nil.
+func (g *glossary) eachDue(ctx context.Context, only []crdt.RecordID, f func(follower)) error {
 	note := func(h engine.Held) {
 		for _, find := range []func(engine.Held) (follower, bool){g.procedureOf, g.channelOf, g.listingsOf} {
-			if f, ok := find(h); ok && f.due != nil {
-				due[f.field] = append(due[f.field], f)
+			if found, ok := find(h); ok && found.due != nil {
+				f(found)
 			}
 		}
 	}
 	if only == nil {
-		err = store.EachHeldContext(ctx, c, "", note)
+		return g.importer.Store.EachHeldContext(ctx, g.dossiers, "", note)
 	}
 	for _, id := range only {
-		if h, err := store.GetHeld(c, id); err == nil {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if h, err := g.importer.Store.GetHeld(g.dossiers, id); err == nil {
 			note(h)
 		} else if node.CodeOf(err) != node.NotFound {
-			return nil, err
+			return err
 		}
 	}
-	if err != nil {
+	return nil
+}
+
+// follow saves the meanings in the given dossiers, or in all if only is nil. It returns the IDs of those that have
+// another procedure or officer now. It computes no deadline or fee, and what the officer may see doesn't matter.
+func (g *glossary) follow(ctx context.Context, only []crdt.RecordID) (changed []string, err error) {
+	c, due := g.dossiers, map[string][]follower{}
+	if err := g.eachDue(ctx, only, func(f follower) { due[f.field] = append(due[f.field], f) }); err != nil {
 		return nil, err
 	}
 	if due[c.Clock.Procedure], err = g.withKnownProcedures(due[c.Clock.Procedure]); err != nil {

@@ -385,3 +385,41 @@ func TestAFinishedDossierWithoutASourceTakesThatOfItsList(t *testing.T) {
 	m.drop(returned, mai)
 	m.wantChannels("after its list", online, online, none)
 }
+
+func TestAPassReadsOnlyChangedDossiersUnlessAMeaningHasChanged(t *testing.T) {
+	const count = 60
+	for name, event := range map[string]func(m, other *machine){
+		"a start":           func(m, _ *machine) { m.Node.Restart() },
+		"a closed book":     func(m, _ *machine) { m.decideBook(closedbooks.Close, 1) },
+		"another PC's list": func(_, other *machine) { other.Clock.Shift(48 * time.Hour); other.drop(copyRow(count)) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			m, other, exchange := newMachines(t)
+			var rows []string
+			for i := range count {
+				rows = append(rows, copyRow(i))
+			}
+			m.mean(certifiedCopy, rows...)
+			exchange()
+			testkit.Check(t, m.background().Follow(t.Context()))
+			event(m, other)
+			exchange()
+			if reads := m.Reads(func() { testkit.Check(t, m.background().Follow(t.Context())) }); reads >= count/2 {
+				t.Errorf("a pass takes %d reads with %d dossiers", reads, count)
+			}
+		})
+	}
+}
+
+func TestARunningPassTakesUpWhatAClosedBookHasKept(t *testing.T) {
+	m, _, _ := newMachines(t)
+	pass := m.background()
+	m.drop(strings.Replace(copyRow(1), "Đã tiếp nhận", "Đã trả,27/11/2026,26/11/2026 10:00,26/11/2026 11:00", 1))
+	m.decideBook(closedbooks.Close, 1)
+	m.sayUsual(online)
+	testkit.Check(t, pass.Follow(t.Context()))
+	m.wantChannels("in the closed year", none)
+	m.decideBook(closedbooks.Reopen, 2)
+	testkit.Check(t, pass.Follow(t.Context()))
+	m.wantChannels("in the reopened year", online)
+}
