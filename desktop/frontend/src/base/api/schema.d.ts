@@ -10844,6 +10844,23 @@ export interface components {
 			 */
 			tick?: "counts" | "open" | "repeats";
 		};
+		HandoutGaps: {
+			/**
+			 * Format: int64
+			 * @description The rows of which it wasn't known whether they belong in the list.
+			 */
+			unknown: number;
+			/**
+			 * Format: int64
+			 * @description The hamlets that no list of residents covered.
+			 */
+			unlisted: number;
+			/**
+			 * Format: int64
+			 * @description The poverty lists' rows without a household.
+			 */
+			unplaced: number;
+		};
 		HandoutHamlet: {
 			code: string;
 			name: string;
@@ -10874,6 +10891,8 @@ export interface components {
 			 * @enum {string}
 			 */
 			status: "present" | "died" | "left" | "unlisted" | "casualty";
+			/** @description The people whom the row names without a record. */
+			typed?: components["schemas"]["HandoutTyped"][] | null;
 			/** Format: int64 */
 			version: number;
 			warnings?: ("ticked_twice" | "changed_apart" | "back_apart" | "late" | "paid_removed" | "paid_differs" | "all_taken_back" | "died" | "left" | "unlisted" | "casualty" | "nobody" | "fewer" | "nothing" | "twice" | "stored_twice")[] | null;
@@ -10904,11 +10923,16 @@ export interface components {
 			/** Format: int64 */
 			unpaid: number;
 		};
+		HandoutTyped: {
+			entry: string;
+			name: string;
+		};
 		HandoutView: {
 			/** @description Paying has begun, so a change needs a reason. */
 			begun: boolean;
 			closed: boolean;
 			day: string;
+			gaps?: components["schemas"]["HandoutGaps"];
 			goods: string;
 			hamlets: components["schemas"]["HandoutHamlet"][];
 			/** @description Its closings and reopenings. */
@@ -15675,6 +15699,11 @@ export interface components {
 			 * @enum {string}
 			 */
 			state: "queued" | "unable" | "waiting" | "passed" | "declined" | "ended" | "dropped";
+			/**
+			 * Format: int64
+			 * @description At the centre: how many had a directive in its first week.
+			 */
+			timely?: number;
 			/** @description The state is that of the withdrawal. */
 			withdrawn: boolean;
 		};
@@ -15734,6 +15763,11 @@ export interface components {
 			 */
 			state: "queued" | "unable" | "waiting" | "passed" | "declined" | "ended" | "dropped";
 			targets?: components["schemas"]["RelayTarget"][] | null;
+			/**
+			 * Format: int64
+			 * @description At the centre: how many had a directive in its first week.
+			 */
+			timely?: number;
 			/** @description For a calendar, its year. */
 			title: string;
 			to?: string;
@@ -18633,6 +18667,8 @@ export interface components {
 			blocks: components["schemas"]["ReportBlock"][];
 			coverage: components["schemas"]["ReportCoverage"];
 			long_numbers?: components["schemas"]["TotalLongNumber"][] | null;
+			/** @description It has answers, but of no whole commune. */
+			only_parts?: boolean;
 			ranges?: components["schemas"]["ReportRange"][] | null;
 			/** @description As the centre asked for it, with its deadline and reminder. */
 			request: components["schemas"]["Report"];
