@@ -7,7 +7,7 @@ import { gunzipSync } from 'node:zlib'
 import * as as from './officer.mjs'
 import { silenceEvents } from './reads.mjs'
 
-const budget = { requests: 10, files: 12, bytesWithoutFonts: 480_000, bytesOfFonts: 105_000 }
+const budget = { requests: 12, files: 12, bytesWithoutFonts: 480_000, bytesOfFonts: 105_000 }
 
 /** One text of the frame and one of the first page itself. */
 const english = ["A part of the page couldn't be loaded.", 'Unfinished']

@@ -11,7 +11,7 @@ function watch(client: QueryClient, changed: () => void) {
   return () => stops.forEach((stop) => stop())
 }
 
-/** Sets a flag to false once the client isn't busy. It waits a moment, because one answer often starts the next read. */
+/** Sets a flag to false once the client is idle. It waits a moment, because one answer often starts the next read. */
 function useEndWhenIdle(flag: boolean, isBusy: (client: QueryClient) => boolean, setFlag: (flag: boolean) => void) {
   const client = useQueryClient()
   useEffect(() => {

@@ -1,4 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { followedMs } from '../../base/api/changes'
+import type { Api } from '../../base/api/client'
 import { useApi, useNode } from '../../base/api/queries'
 import { asksCalls } from './calls'
 
@@ -9,9 +11,14 @@ export function useInOffice(): boolean {
 }
 
 /** Keys under "records" are read again whenever the node's records change. */
+export const officeAsksQuery = (api: Api) => ({
+  queryKey: ['records', 'asks'],
+  queryFn: api.with(asksCalls).officeAsks,
+  staleTime: followedMs,
+})
+
 export function useOfficeAsks() {
-  const api = useApi(asksCalls)
-  return useQuery({ queryKey: ['records', 'asks'], queryFn: api.officeAsks, enabled: useInOffice() })
+  return useQuery({ ...officeAsksQuery(useApi()), enabled: useInOffice() })
 }
 
 export function useProvinceAsks(commune = '') {
