@@ -50,7 +50,9 @@ func ErasedOwnForms(records fields.Records, pack *schema.Pack) (ids []string, er
 	}
 	erased, err := ownForms.Where(records, func(form engine.Placed) bool { return isErasedForm(form.Values) })
 	for _, form := range erased {
-		ids = append(ids, requests.Report.Get(form.Values))
+		if id := requests.Report.Get(form.Values); id != "" {
+			ids = append(ids, id)
+		}
 	}
 	return ids, err
 }

@@ -442,6 +442,20 @@ func TestRequestsLoseTheirWordsWithTheFormThatTheyWereAskedFor(t *testing.T) {
 	}
 }
 
+func TestAFormWithoutAnIDErasesNoRequest(t *testing.T) {
+	w := newColdWeek(t)
+	w.box.Erasures = erasures.New(erasures.Config{Env: w.box.Env, LoadedPack: w.pack})
+	id := w.ask()
+	testkit.Must(w.box.node.Save(t.Context(), engine.Save{
+		Officer: "Hoa", Class: crdt.ClassRecords, Keeper: reports.Keeper,
+		Changes: []engine.Change{{Collection: "own_forms", Values: map[string]any{"DaBo": true}}},
+	}))
+	testkit.Check(t, w.box.FollowForms(t.Context()))
+	if w.grid(w.box, id).Request.Title == "" {
+		t.Error("a request that was asked for no form has lost its words")
+	}
+}
+
 func TestARequestWithManyAnswersCanBeSettledAndClosed(t *testing.T) {
 	w := newColdWeek(t)
 	id := w.ask()
