@@ -11,7 +11,6 @@ import (
 	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
 	"github.com/vungxa/vungxa/node/records/engine"
-	"github.com/vungxa/vungxa/node/records/schema"
 )
 
 // This file finds a person in the reasons that leaders have typed to unlock an entry or to reopen a book.
@@ -71,20 +70,16 @@ func (s *Service) inBookReasons(clues []clue) (hits []hit, err error) {
 	return hits, err
 }
 
-// NamesPersonOf reports whether a text has the name or a number of one of a record's people.
-func NamesPersonOf(text string, c *schema.Collection, values map[string]any) bool {
-	r := record{Held: engine.Held{Values: values}, c: c}
-	return slices.ContainsFunc(c.People(), func(fields schema.PersonFields) bool {
-		return slices.ContainsFunc(r.person(fields).clues(), func(c clue) bool { return names.Mentions(text, c.text) })
-	})
-}
-
 // namedIn returns the reasons for reopening the record's register that name one of its people. A restricted record
 // has none, since the answer would tell the administrator who has complained.
 func (r record) namedIn(reasons []record) (naming []record) {
+	var clues []clue
+	for _, fields := range r.c.People() {
+		clues = append(clues, r.person(fields).clues()...)
+	}
 	for _, reason := range reasons {
 		event := reason.bookEvent()
-		isNamed := NamesPersonOf(event.Reason, r.c, r.Values)
+		isNamed := slices.ContainsFunc(clues, func(c clue) bool { return names.Mentions(event.Reason, c.text) })
 		if isNamed && event.Action == closedbooks.Reopen && event.Register == r.c.ID && !r.restricted() {
 			naming = append(naming, reason)
 		}

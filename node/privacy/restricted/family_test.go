@@ -226,36 +226,20 @@ func TestErasingKeepsEncryptedStepsForMarkedMachinesOnly(t *testing.T) {
 	}
 }
 
-func TestAReasonForReopeningIsEncryptedIfItNamesAComplainant(t *testing.T) {
+// If it vanished, the leader complained of could type names and see which of them has complained.
+func TestAReasonForReopeningDoesNotTellWhoHasComplained(t *testing.T) {
 	w, a, b, pc := twoMarked(t)
 	c, _ := w.pack.Collection("petitions")
-	reopen := func(text string) closedbooks.Event {
-		e := closedbooks.Event{
-			Key: closedbooks.Key{Register: c.ID, Year: 2026}, Action: closedbooks.Reopen, Leader: "Páo", Reason: text,
-		}
-		change := engine.Change{Collection: closedbooks.Collection, Values: testkit.Must(e.Values())}
-		e.ID = pc.saveAs(closedbooks.Keeper, change)
-		return e
-	}
-	complaint := pc.marked(c, values{"NguoiGui": "Lò Thị Mẫu"})
-	pc.marked(c, values{"NguoiGui": "Vi Văn Bên"})
-	early, other := reopen("Sót đơn của bà Lò Thị Mẫu"), reopen("Sót đơn của ông Vi Văn Bên")
+	a.marked(c, values{"NguoiGui": "Lò Thị Mẫu", c.Secret.About: "minh"})
 	w.meet(a, b, pc)
-	a.edit(complaint, values{c.Secret.About: "minh"})
-	w.meet(a, b, pc)
-	late := reopen("Sửa đơn của lo thi mau")
-	w.meet(a, b, pc)
-	readable := map[crdt.RecordID]string{}
-	for _, e := range testkit.Must(pc.engine.Books())[other.Key].Events {
-		readable[e.ID] = e.Reason
+	key := closedbooks.Key{Register: c.ID, Year: 2026}
+	for _, guess := range []string{"Lò Thị Mẫu", "Vi Văn Bên"} {
+		e := closedbooks.Event{Key: key, Action: closedbooks.Reopen, Leader: "Minh", Reason: "Sót đơn của " + guess}
+		pc.saveAs(closedbooks.Keeper, engine.Change{Collection: closedbooks.Collection, Values: testkit.Must(e.Values())})
 	}
-	for _, e := range []closedbooks.Event{early, late} {
-		e.Entry = complaint
-		if kept := testkit.Must(b.engine.EncryptedReason(c, e)); readable[e.ID] != "" || kept != e.Reason {
-			t.Errorf("%q is readable as %q, and encrypted as %q", e.Reason, readable[e.ID], kept)
-		}
-	}
-	if readable[other.ID] != other.Reason {
-		t.Errorf("the reason about another citizen is %q", readable[other.ID])
+	w.meet(a, b, pc)
+	events := testkit.Must(pc.engine.Books())[key].Events
+	if len(events) != 2 || (events[0].Reason == "") != (events[1].Reason == "") {
+		t.Errorf("the book has %+v, want both guesses treated alike", events)
 	}
 }

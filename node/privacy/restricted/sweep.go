@@ -35,8 +35,6 @@ const (
 type sweep struct {
 	mu      sync.Mutex
 	ordered map[string]bool // what was ordered erased since the start, so that a failing erasure isn't ordered again
-
-	compared map[string]comparison // by register
 }
 
 // Part returns the routes, and the loops that follow the lists, share the keys and encrypt what is still readable.
@@ -86,7 +84,7 @@ func (v *Vault) Sweep(ctx context.Context) (err error) {
 	v.sweep.mu.Lock()
 	defer v.sweep.mu.Unlock()
 	if v.sweep.ordered == nil {
-		v.sweep.ordered, v.sweep.compared = map[string]bool{}, map[string]comparison{}
+		v.sweep.ordered = map[string]bool{}
 	}
 	err = v.restrictLinked(ctx)
 	for _, c := range v.registers() {
@@ -153,32 +151,25 @@ func (v *Vault) copyRecord(
 	return target, errors.Join(err, uncopied)
 }
 
-// copyReasons copies the leaders' reasons into the encrypted records that they unlock, or whose people they name in
-// reopening a book. It returns what can be erased.
+// copyReasons copies the leaders' reasons for unlocking encrypted records into those, and returns what can be erased.
 func (v *Vault) copyReasons(ctx context.Context, c *schema.Collection) (targets []erasures.Target, failed error) {
 	books, failed := v.cfg.Unfiltered.Books()
-	byAction := map[closedbooks.Action][]closedbooks.Event{}
 	for key, book := range books {
 		for _, event := range book.Events {
-			if key.Register == c.ID && event.Reason != "" {
-				byAction[event.Action] = append(byAction[event.Action], event)
+			if key.Register != c.ID || event.Action != closedbooks.Unlock || event.Reason == "" {
+				continue
 			}
-		}
-	}
-	naming, err := v.namingRestricted(ctx, c, byAction[closedbooks.Reopen])
-	failed = errors.Join(failed, err)
-	for _, event := range slices.Concat(byAction[closedbooks.Unlock], naming) {
-		entry, err := v.cfg.Unfiltered.GetHeld(c, event.Entry)
-		copied := false
-		if err == nil && len(entry.Encrypted) > 0 {
-			copied, err = v.cfg.Unfiltered.EncryptReason(ctx, c, event)
-		}
-		isListed := slices.ContainsFunc(targets, func(t erasures.Target) bool { return t.Record == event.ID })
-		if err == nil && copied && !isListed {
-			reason := []string{erasures.BookReason}
-			targets = append(targets, erasures.Target{Collection: closedbooks.Collection, Record: event.ID, Fields: reason})
-		} else if node.CodeOf(err) != node.NotFound { // The entry may still be on its way.
-			failed = errors.Join(failed, err)
+			entry, err := v.cfg.Unfiltered.GetHeld(c, event.Entry)
+			copied := false
+			if err == nil && len(entry.Encrypted) > 0 {
+				copied, err = v.cfg.Unfiltered.EncryptReason(ctx, c, event)
+			}
+			if err == nil && copied {
+				reason := []string{erasures.BookReason}
+				targets = append(targets, erasures.Target{Collection: closedbooks.Collection, Record: event.ID, Fields: reason})
+			} else if node.CodeOf(err) != node.NotFound { // The entry may still be on its way.
+				failed = errors.Join(failed, err)
+			}
 		}
 	}
 	return targets, failed
