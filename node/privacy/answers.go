@@ -1,6 +1,7 @@
 package privacy
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -14,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/office/reports/form"
+	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/views/subset"
@@ -27,7 +29,8 @@ var phraseLabel = node.Text{VI: "Họ tên hoặc số của người này trong
 // phrase is a place in an answer.
 type phrase struct {
 	reports.Phrase
-	cell string // the text of its cell; empty once its words are erased
+	cell  string      // the text of its cell; empty once its words are erased
+	cells form.Values // the version of the answer that has that text
 }
 
 func (p phrase) suffix() string { return fmt.Sprintf("/%s/%d-%d", p.Cell, p.From, p.To) }
@@ -35,7 +38,7 @@ func (p phrase) suffix() string { return fmt.Sprintf("/%s/%d-%d", p.Cell, p.From
 func (r record) withPhrase(at reports.Phrase, versions []form.Values) record {
 	r.phrase = &phrase{Phrase: at}
 	if i := slices.IndexFunc(versions, func(v form.Values) bool { return at.In(v[at.Cell]) != "" }); i >= 0 {
-		r.phrase.cell = versions[i][at.Cell]
+		r.phrase.cell, r.phrase.cells = versions[i][at.Cell], versions[i]
 	}
 	return r
 }
@@ -46,7 +49,7 @@ func (s *Service) versionsOf(r record) ([]form.Values, error) {
 	items := fields.List(reports.AnswerCells).Get(r.Values)
 	cells, _ := reports.DecodeCells(items) // What can't be decoded is shown to nobody.
 	versions := []form.Values{cells}
-	if !slices.ContainsFunc(items, func(item string) bool { return strings.Contains(item, "*") }) {
+	if !reports.MayBeErased(items) {
 		return versions, nil
 	}
 	f, _ := r.c.Field(reports.AnswerCells)
@@ -95,13 +98,14 @@ func (s *Service) inAnswers(ctx context.Context, clues []clue) (hits []hit, fail
 			})
 		}
 	}
-	seen := map[[3]string]bool{}
+	seen := map[[4]any]bool{}
 	for _, r := range all {
 		versions, err := s.versionsOf(r)
 		failed = errors.Join(failed, err)
 		for _, cells := range versions {
 			for _, h := range r.phrasesWith(clues, cells) {
-				if key := [3]string{r.text(reports.AnswerReport), h.phrase.suffix(), h.phrase.cell}; !seen[key] {
+				namesakes := reports.Namesakes(cells, h.phrase.Cell)
+				if key := [4]any{r.text(reports.AnswerReport), h.phrase.Phrase, h.phrase.cell, namesakes}; !seen[key] {
 					seen[key], hits = true, append(hits, h)
 				}
 			}
@@ -135,49 +139,91 @@ func rowOf(cells form.Values, of form.Ref) string {
 	return strings.Join(texts, " · ")
 }
 
-// repeats returns the same place in those of the report's answers that have the same text there.
-func (s *Service) repeats(r record) (all []record, err error) {
+// repeats returns the places at which the report's other answers repeat a phrase. They go together, since a row whose
+// name stayed in one of them would count twice.
+func (s *Service) repeats(ctx context.Context, desk *reports.Desk, r record) (all []record, failed error) {
 	report := r.text(reports.AnswerReport)
+	if report == "" || r.phrase.cell == "" {
+		return nil, nil
+	}
 	ids, err := s.cfg.Unfiltered.Candidates(r.c, subset.Equal{Field: reports.AnswerReport, Value: report})
-	if err != nil || r.phrase.cell == "" {
+	if err != nil {
 		return nil, err
 	}
-	var failed error
-	err = s.eachOf(context.Background(), r.c, ids, func(other record) {
-		versions, err := s.versionsOf(other)
-		isSame := func(v form.Values) bool { return v[r.phrase.Cell] == r.phrase.cell }
-		failed = errors.Join(failed, err)
-		if other.text(reports.AnswerReport) == report && slices.ContainsFunc(versions, isSame) {
-			all = append(all, other.withPhrase(r.phrase.Phrase, versions))
+	var others []record
+	failed = s.eachOf(ctx, r.c, ids, func(other record) {
+		if other.ID != r.ID && other.text(reports.AnswerReport) == report {
+			others = append(others, other)
 		}
 	})
-	return all, errors.Join(err, failed)
+	for _, other := range others {
+		versions, err := s.versionsOf(other)
+		failed = errors.Join(failed, err)
+		for _, cells := range versions {
+			cell, found, err := desk.Repeating(ctx, report, r.phrase.Cell, r.phrase.cells, cells)
+			if failed = errors.Join(failed, err); found {
+				all = append(all, other.withPhrase(reports.Phrase{Cell: cell, From: r.phrase.From, To: r.phrase.To}, versions))
+			}
+		}
+	}
+	return all, failed
 }
 
-// erasePhrases writes a plan's answers again without its phrases. Their targets name only the earlier values.
-func (s *Service) erasePhrases(ctx context.Context, plan ErasurePlan) error {
-	byAnswer, tags := map[engine.RecordRef][]record{}, map[string][3]byte{}
+// leftPhrases returns the words that an order has erased from an answer, and that another machine has written again
+// meanwhile. Each answer is listed under the first of the orders that names it.
+func (s *Service) leftPhrases(orders []erasures.Status) (left []missedRecord, err error) {
+	seen := map[crdt.RecordID]bool{}
+	for _, order := range orders {
+		for _, rule := range order.Rules {
+			c, known := s.cfg.Pack().Collection(rule.Collection)
+			if !known || seen[rule.Record] || rule.Permanent() || !slices.Contains(reports.AnswerCollections(), c.ID) {
+				continue
+			}
+			seen[rule.Record] = true
+			held, err := s.cfg.Unfiltered.GetHeld(c, rule.Record)
+			if code := node.CodeOf(err); code == node.NotFound || code == node.Damaged {
+				continue
+			}
+			r := record{Held: held, c: c}
+			versions, failed := s.versionsOf(r)
+			if err := errors.Join(err, failed); err != nil {
+				return nil, err
+			}
+			for _, at := range reports.LeftPhrases(versions) {
+				left = append(left, missedRecord{record: r.withPhrase(at, versions), order: order.ID})
+			}
+		}
+	}
+	slices.SortFunc(left, func(a, b missedRecord) int { return strings.Compare(a.ref(), b.ref()) })
+	return left, nil
+}
+
+// erasePhrases writes a plan's answers again without its phrases. Their targets name only the earlier values, so what
+// another machine has erased in one of those stays out too.
+func (s *Service) erasePhrases(ctx context.Context, officer string, plan ErasurePlan) error {
+	byAnswer, firstRefs := map[engine.RecordRef][]record{}, map[string]string{}
+	rowKey := func(r record) string { return reports.RowKey(r.phrase.In(r.phrase.cell)) }
 	for _, r := range plan.records {
 		if r.phrase != nil {
-			sum := sha256.Sum256([]byte(r.ref()))
-			byAnswer[r.at()], tags[compact(r.phrase.In(r.phrase.cell))] = append(byAnswer[r.at()], r), [3]byte(sum[:3])
+			byAnswer[r.at()] = append(byAnswer[r.at()], r)
+			firstRefs[rowKey(r)] = min(cmp.Or(firstRefs[rowKey(r)], r.ref()), r.ref())
 		}
 	}
 	for at, places := range byAnswer {
-		cells, err := reports.DecodeCells(fields.List(reports.AnswerCells).Get(places[0].Values))
+		versions, err := s.versionsOf(places[0])
 		if err != nil {
 			return err
 		}
+		if _, err := reports.DecodeCells(fields.List(reports.AnswerCells).Get(places[0].Values)); err != nil {
+			return err
+		}
+		cells := reports.JoinErased(versions)
 		for _, r := range places {
-			cells[r.phrase.Cell] = r.phrase.Erase(cells[r.phrase.Cell], tags[compact(r.phrase.In(r.phrase.cell))])
+			tag := sha256.Sum256([]byte(firstRefs[rowKey(r)]))
+			cells[r.phrase.Cell] = r.phrase.Erase(cells[r.phrase.Cell], [3]byte(tag[:3]))
 		}
-		sent, err := s.cfg.Unfiltered.Get(ctx, at.Collection, at.ID)
-		if err != nil {
-			return err
-		}
-		// Reports show an answer's last author as its sender. The order and the audit log say who has erased.
 		_, err = s.cfg.Unfiltered.Save(ctx, engine.Save{
-			Officer: sent.UpdatedBy, Class: crdt.ClassRecords, Keeper: reports.Keeper, Changes: []engine.Change{{
+			Officer: officer, Class: crdt.ClassRecords, Keeper: reports.Keeper, Changes: []engine.Change{{
 				Collection: at.Collection, Record: &at.ID, Seen: places[0].Version, Restate: true,
 				Values: map[string]any{reports.AnswerCells: reports.EncodeCells(cells)},
 			}},

@@ -56,8 +56,8 @@ func TestAnErasureTakesOnlyHerWordsFromAReportsAnswers(t *testing.T) {
 				left := strings.Join(fields.List("So").Get(view.Values), "")
 				left = regexp.MustCompile(`\*[a-z]{3}`).ReplaceAllString(left, "*")
 				want := "B5=* * *;" + name + ";Vi Văn Bên, * * * (ốm)|C5=*|D5=3;4;120,5"
-				if strings.TrimSuffix(left, "|E5=7") != want || view.UpdatedBy != "Hoa" {
-					t.Errorf("%s has sent %q, want Hoa and %q", view.UpdatedBy, left, want)
+				if strings.TrimSuffix(left, "|E5=7") != want || view.CreatedBy != "Hoa" {
+					t.Errorf("%s has sent %q, want Hoa and %q", view.CreatedBy, left, want)
 				}
 				history := strings.Join(testkit.Must(o.box.EverWritten(collection, id))[3], "")
 				if strings.Contains(history, number) || strings.Count(history, name) != 1 {
@@ -92,6 +92,61 @@ func TestTwoMachinesEraseDifferentPeopleInAnAnswerThatTheProvinceHas(t *testing.
 	if all := sent + strings.Join(history, ""); strings.Contains(all, "Mẫu") || strings.Contains(all, "Bên") ||
 		!strings.Contains(sent, "D5=3;4") {
 		t.Errorf("the province has %q", all)
+	}
+}
+
+func TestAnOrderIsIncompleteWhileAnotherMachinesVersionHasHerName(t *testing.T) {
+	for _, next := range []string{"what is missed", "a third person"} {
+		t.Run(next, func(t *testing.T) {
+			o := newOffice(t)
+			id := o.sent("report_answers", 1, "B5="+name+";Vi Văn Bên;Hà Văn Xa;Lý A Sử|D5=3;4")
+			hers, his, third := o.dossier(name), o.dossier("Vi Văn Bên"), o.dossier("Hà Văn Xa")
+			laptop := o.on(o.Laptop("00001"))
+			o.Sync(o.box, laptop.box)
+			missed := func() (refs []string) {
+				for _, order := range testkit.Must(o.Overview(t.Context())).Orders {
+					for _, r := range order.Missed {
+						refs = append(refs, r.Ref)
+					}
+				}
+				return refs
+			}
+			check(t, o.erase("theo đơn", o.mentionsOf(hers)...))
+			check(t, laptop.erase("theo đơn", laptop.mentionsOf(his)...))
+			if refs := missed(); len(refs) > 0 {
+				t.Errorf("%q are missed before the machines have met", refs)
+			}
+			o.Sync(o.box, laptop.box)
+			check(t, o.cfg.Erasures.Apply(t.Context()))
+			refs := missed()
+			if next == "a third person" {
+				refs = o.mentionsOf(third)
+			} else if len(refs) != 2 {
+				t.Fatalf("%q are missed, want her name and his", refs)
+			}
+			check(t, o.erase("theo đơn", refs...))
+			held := strings.Join(testkit.Must(o.box.EverWritten("report_answers", id))[3], "")
+			if strings.Contains(held, "Mẫu") || strings.Contains(held, "Bên") || !strings.Contains(held, "Lý A Sử|D5=3;4") {
+				t.Errorf("the answer and its history have %q", held)
+			}
+			if refs := missed(); len(refs) > 0 {
+				t.Errorf("%q are still missed", refs)
+			}
+		})
+	}
+}
+
+func TestANamesakeWhoHasMovedUpIntoHerRowStays(t *testing.T) {
+	o := newOffice(t)
+	first := o.sent("report_answers", 1, "B5="+name+";"+name+"|D5=3;4")
+	second := o.sent("report_answers", 2, "B5="+name+"|D5=4")
+	if offered := o.mentionsOf(o.dossier(name)); len(offered) != 3 {
+		t.Errorf("offered %q, want all three places", offered)
+	}
+	check(t, o.erase("theo đơn", "report_answers/"+first.String()+"/B5/0-3"))
+	left := asJSON(testkit.Must(o.box.Get(t.Context(), "report_answers", second)).Values)
+	if !strings.Contains(left, name) {
+		t.Errorf("the second answer is %s", left)
 	}
 }
 

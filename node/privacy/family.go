@@ -21,9 +21,6 @@ func (s *Service) erasedWith(r record, reasons []record) (all []record, err erro
 	if r.former {
 		return nil, nil
 	}
-	if r.phrase != nil {
-		return s.repeats(r)
-	}
 	family, err := s.family(r.at())
 	if err != nil {
 		return nil, err

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/audit"
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/feature/notices"
+	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/office/scores"
 	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/records/fields"
@@ -101,6 +102,7 @@ func (s *Service) Plan(ctx context.Context, refs []string) (plan ErasurePlan, er
 		return plan, err
 	}
 	plan.Records, plan.Refused = []PlannedRecord{}, []RefusedRecord{}
+	desk := &reports.Desk{Engine: s.cfg.Unfiltered, Pack: s.cfg.Pack, Now: s.cfg.Now}
 	seen, mark := map[string]bool{}, sha256.New()
 	for i := 0; i < len(queue); i++ {
 		r := queue[i]
@@ -113,7 +115,9 @@ func (s *Service) Plan(ctx context.Context, refs []string) (plan ErasurePlan, er
 			reason, err = s.addToPlan(ctx, &plan, r, i >= len(refs))
 		}
 		var relatives []record
-		if err == nil && (reason == nil || reason == &erasedAlready) {
+		if goes := err == nil && (reason == nil || reason == &erasedAlready); goes && r.phrase != nil {
+			relatives, err = s.repeats(ctx, desk, r)
+		} else if goes {
 			relatives, err = s.erasedWith(r, plan.reasons)
 		}
 		if err != nil {
@@ -230,7 +234,7 @@ func (s *Service) Order(
 			}
 		}
 	}
-	if err := s.erasePhrases(ctx, plan); err != nil {
+	if err := s.erasePhrases(ctx, by.Name, plan); err != nil {
 		return done, err
 	}
 	apart, err := s.heldApart(plan)

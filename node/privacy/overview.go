@@ -64,13 +64,17 @@ func (s *Service) Overview(ctx context.Context) (o ErasureOverview, err error) {
 	if err != nil {
 		return o, err
 	}
+	statuses, err := s.cfg.Erasures.Statuses()
+	if err != nil {
+		return o, err
+	}
+	left, err := s.leftPhrases(statuses)
 	byOrder := map[crdt.RecordID][]RecordSummary{}
-	for _, m := range missed {
+	for _, m := range append(missed, left...) {
 		if !m.isGuess() || m.requested { // One button erases all that are listed, so a guess waits for an officer.
 			byOrder[m.order] = append(byOrder[m.order], s.summary(m.record))
 		}
 	}
-	statuses, err := s.cfg.Erasures.Statuses()
 	o.Orders = []ErasureStatus{}
 	for _, order := range statuses {
 		status := ErasureStatus{

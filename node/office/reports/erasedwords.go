@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/lazyregexp"
@@ -30,6 +31,18 @@ func DecodeCells(items []string) (form.Values, error) { return form.Decode(joine
 
 // EncodeCells returns a value for [AnswerCells].
 func EncodeCells(cells form.Values) []string { return chunks(cells.Encode()) }
+
+// MayBeErased reports whether a value of [AnswerCells] has a star.
+func MayBeErased(items []string) bool {
+	return slices.ContainsFunc(items, func(item string) bool { return strings.Contains(item, "*") })
+}
+
+func ifErased(items []string) string {
+	if MayBeErased(items) {
+		return joined(items)
+	}
+	return ""
+}
 
 var (
 	cellWord   = lazyregexp.New(`[\pL\pM\pN*]+`)
@@ -88,6 +101,83 @@ func (p Phrase) Erase(text string, tag [3]byte) string {
 		}
 		return word
 	})
+}
+
+// RowKey is the same for texts that name the same row of a list.
+func RowKey(text string) string { return nameKey(text) }
+
+// Namesakes counts the cells of a column that have the text of one of them.
+func Namesakes(cells form.Values, of form.Ref) (n int) {
+	key := nameKey(cells[of])
+	for cell, text := range cells {
+		if cell.Sheet == of.Sheet && cell.Col == of.Col && nameKey(text) == key {
+			n++
+		}
+	}
+	return n
+}
+
+// Repeating returns the cell of another answer to a report that repeats a cell. In a list that is in the row which the
+// merge takes for the same, wherever it stands. There is none if a namesake has come or gone, since it may be hers.
+func (d *Desk) Repeating(
+	ctx context.Context, id string, cell form.Ref, of, other form.Values,
+) (at form.Ref, found bool, err error) {
+	var f *form.Form
+	r, err := d.find(id)
+	if err == nil {
+		f, err = d.form(ctx, r)
+	}
+	if code := node.CodeOf(err); err != nil && code != node.NotFound && code != node.Invalid {
+		return at, false, err
+	}
+	at = cell
+	if err == nil { // Without its form, a report merges nothing.
+		for key, in := range cellsOf(f, of) {
+			if in.Ref != cell {
+				continue
+			}
+			if same := cellsOf(f, other)[key]; same != nil && nameKey(other[same.Ref]) == nameKey(of[cell]) {
+				at = same.Ref
+			}
+		}
+	}
+	return at, nameKey(other[at]) == nameKey(of[cell]) && Namesakes(other, at) == Namesakes(of, cell), nil
+}
+
+// JoinErased returns the first version of an answer's cells without the words that any version has lost.
+func JoinErased(versions []form.Values) form.Values {
+	cells := form.Values{}
+	for cell, text := range versions[0] {
+		for _, v := range versions[1:] {
+			words, i := cellWord.FindAllString(v[cell], -1), -1
+			text = cellWord.ReplaceAllStringFunc(text, func(word string) string {
+				if i++; i < len(words) && erasedWord.MatchString(words[i]) && !erasedWord.MatchString(word) {
+					return words[i]
+				}
+				return word
+			})
+		}
+		cells[cell] = text
+	}
+	return cells
+}
+
+// LeftPhrases returns the phrases that one version of an answer's cells has lost, and another still has.
+func LeftPhrases(versions []form.Values) (left []Phrase) {
+	for cell, text := range JoinErased(versions) {
+		from := 0
+		for i, word := range cellWord.FindAllString(text, -1) {
+			if word == "*" {
+				continue
+			}
+			p := Phrase{cell, from, i + 1}
+			isLeft := func(v form.Values) bool { return p.In(v[cell]) != "" }
+			if from = i + 1; erasedWord.MatchString(word) && slices.ContainsFunc(versions, isLeft) {
+				left = append(left, p)
+			}
+		}
+	}
+	return left
 }
 
 // isErasedAs reports whether an erasure may have made one text of another.

@@ -46,7 +46,7 @@ func (d *Desk) history(ctx context.Context, f *form.Form, p *part) (all []*revis
 		if err != nil {
 			return nil, err
 		}
-		v := &revision{answer: a, by: record.UpdatedBy, device: record.Origin.Device, saw: map[*revision]bool{}}
+		v := &revision{answer: a, by: record.CreatedBy, device: record.Origin.Device, saw: map[*revision]bool{}}
 		v.values, err = form.Decode(joined(answers.Cells.Get(record.Values)))
 		if err == nil && answers.Changed.Has(record.Values) {
 			v.changed, err = form.Decode(joined(answers.Changed.Get(record.Values)))

@@ -290,7 +290,7 @@ func (d *Desk) sendings(ctx context.Context, p *part) (all []ReportSending, err 
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, ReportSending{a.atMS, v.UpdatedBy, v.Tick.String(), a.final})
+		all = append(all, ReportSending{a.atMS, v.CreatedBy, v.Tick.String(), a.final})
 	}
 	return all, nil
 }

@@ -116,7 +116,7 @@ type part struct {
 	ownNotices []notice // those about a form of the centre's own
 }
 
-// answer is one submission. It is never changed, and readers merge it with the commune's others.
+// answer is one submission. Only an erasure changes it, and readers merge it with the commune's others.
 type answer struct {
 	id           crdt.RecordID
 	number, atMS int64
@@ -129,6 +129,7 @@ type answer struct {
 	unknownLines string // see unknownPart
 	isCounted    bool   // it says how its cells were counted, as release 1.2.0 was the first to do
 
+	erasedCells  string // its cells if they may have been erased, so that what is cached by answers follows
 	report       string // the ID under which it was saved
 	seen, covers string // IDs of answers and of disasters, separated by spaces
 	basis        string
@@ -150,6 +151,7 @@ func readAnswer(record engine.Placed) answer {
 		isTotal: answers.Asked.Has(v), leftOut: max(answers.LeftOut.Get(v), 0),
 		shortSources: strings.Join(answers.ShortSources.Get(v), "\n"),
 		unknownLines: joined(answers.Unknown.Get(v)), isCounted: answers.Counting.Has(v),
+		erasedCells: ifErased(answers.Cells.Get(v)),
 	}
 }
 

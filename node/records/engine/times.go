@@ -109,6 +109,6 @@ func (e *Engine) setDates(v *View, r *crdt.Record) {
 		last = made
 	}
 	created, updated := e.timeOf(made, horizonMS), e.timeOf(last, horizonMS)
-	v.CreatedMS, v.CreatedUncertain = created.atMS, created.uncertain
+	v.CreatedMS, v.CreatedUncertain, v.CreatedBy = created.atMS, created.uncertain, made.Officer
 	v.UpdatedMS, v.UpdatedUncertain, v.UpdatedBy = updated.atMS, updated.uncertain, last.Officer
 }

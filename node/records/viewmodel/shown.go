@@ -41,6 +41,7 @@ type View struct {
 	Tick      node.Tick       // the lowest delivery status of its current writes
 	Carried   []delivery.Load // the carriers of its writes that the province isn't known to have received
 	CreatedMS int64
+	CreatedBy string
 	UpdatedMS int64
 	UpdatedBy string
 	// These are [Sibling.Uncertain] for CreatedMS and UpdatedMS.
