@@ -33,9 +33,9 @@ func TestSlowTail(t *testing.T) {
 	for seed := range uint64(runs) {
 		synctest.Test(t, func(t *testing.T) {
 			o := newOffice(t, line.Satellite.Up, seed, nil)
-			o.first()
+			o.firstSync()
 			for range 10 {
-				edits = append(edits, o.edit().took)
+				edits = append(edits, o.oneEdit().took)
 			}
 			for range 10 {
 				reconnections = append(reconnections, o.reconnect().took)
@@ -63,10 +63,10 @@ func TestACleanLinkCarriesNothingTwice(t *testing.T) {
 	for _, bits := range []int64{9600, 64_000} {
 		synctest.Test(t, func(t *testing.T) {
 			o := newOffice(t, lossless(bits), 1, nil)
-			o.first()
+			o.firstSync()
 			o.reconnect(1500)
 			o.reconnect(5000, 5000, 5000, 5000)
-			idle, edit := o.reconnect(), o.edit()
+			idle, edit := o.reconnect(), o.oneEdit()
 			if n := o.repeats(); n != [2]int{} || idle.bytes != 256 || edit.bytes > 280 {
 				t.Errorf("%d bit/s: %v repeats, %d B idle, %d B an edit", bits, n, idle.bytes, edit.bytes)
 			}
@@ -76,13 +76,11 @@ func TestACleanLinkCarriesNothingTwice(t *testing.T) {
 
 func TestAnOutageStartsNoCopies(t *testing.T) {
 	for _, outage := range []time.Duration{8 * time.Second, 25 * time.Second, 5 * time.Minute} {
-		for name, during := range map[string]func(*office) step{
-			"an edit": (*office).edit, "a call": func(o *office) step { return o.reconnect() },
-		} {
+		for _, name := range []string{"an edit", "a call"} {
 			synctest.Test(t, func(t *testing.T) {
 				o := newOffice(t, lossless(64_000), 1, nil)
-				o.first()
-				o.edit()
+				o.firstSync()
+				o.oneEdit()
 				from := time.Since(o.box.socket.air.began)
 				if name == "a call" {
 					from += time.Minute // the session ends first
@@ -90,9 +88,13 @@ func TestAnOutageStartsNoCopies(t *testing.T) {
 				for _, s := range o.sockets {
 					s.isDown = func(at time.Duration) bool { return at >= from && at < from+outage }
 				}
-				during(o)
+				if name == "a call" {
+					o.reconnect()
+				} else {
+					o.oneEdit()
+				}
 				o.repeats()
-				o.edit()
+				o.oneEdit()
 				o.reconnect()
 				if n := o.repeats(); n != [2]int{} {
 					t.Errorf("%s in an outage of %s: %v repeats after it", name, outage, n)
@@ -106,12 +108,12 @@ func TestAnOutageStartsNoCopies(t *testing.T) {
 func TestALongerRoundTripStartsNoCopies(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := newOffice(t, line.Shape{Delay: 100 * time.Millisecond}, 1, nil)
-		o.first()
+		o.firstSync()
 		o.shape = lossless(64_000)
 		o.reconnect()
 		o.repeats()
 		o.reconnect()
-		o.edit()
+		o.oneEdit()
 		if n := o.repeats(); n != [2]int{} {
 			t.Errorf("%v repeats", n)
 		}
@@ -123,20 +125,20 @@ func TestCopiesFollowALossForAnHourUnlessTheAllowanceIsLow(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			low := make(chan bool, 1)
 			o := newOffice(t, lossless(64_000), 1, func() bool { return len(low) > 0 })
-			o.first()
+			o.firstSync()
 			want := func(when string, n [2]int) {
 				t.Helper()
 				o.repeats()
-				o.edit()
+				o.oneEdit()
 				o.reconnect()
 				if got := o.repeats(); min(got[0], 1) != n[0] || min(got[1], 1) != n[1] {
 					t.Errorf("%s was lost; %s: %v repeats; want %v (1: any)", name, when, got, n)
 				}
 			}
-			o.edit()
+			o.oneEdit()
 			lost := 0
 			o.sockets[loser].isDown = func(time.Duration) bool { lost++; return lost == 1 }
-			if took := o.edit().took; took > 3800*time.Millisecond {
+			if took := o.oneEdit().took; took > 3800*time.Millisecond {
 				t.Errorf("%s was lost, and the probe came late: %s", name, took)
 			}
 			want("at once", [2]int{1, 1})
@@ -153,7 +155,7 @@ func TestCopiesFollowALossForAnHourUnlessTheAllowanceIsLow(t *testing.T) {
 func TestALostCallIsRepeatedAfterTheRememberedRoundTrip(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := newOffice(t, line.Shape{Delay: 150 * time.Millisecond}, 1, nil)
-		o.first()
+		o.firstSync()
 		o.reconnect()
 		callAt, lost := time.Since(o.box.socket.air.began)+time.Minute, 0
 		o.sockets[0].isDown = func(at time.Duration) bool {
@@ -237,7 +239,7 @@ func TestHistoriesAreBounded(t *testing.T) {
 func TestNoRecordTravelsInACall(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := newOffice(t, lossless(64_000), 1, nil)
-		o.first()
+		o.firstSync()
 		o.reconnect(20)
 		o.reconnect(1500)
 		var kinds []byte

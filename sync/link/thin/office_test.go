@@ -120,9 +120,9 @@ type step struct {
 	bytes int
 }
 
-// measure returns the time from do until the box has heard from the hub and has a receipt for all that it saved, and
+// timeStep returns the time from do until the box has heard from the hub and has a receipt for all that it saved, and
 // the bytes until a minute after that.
-func (o *office) measure(do func()) step {
+func (o *office) timeStep(do func()) step {
 	o.reshape(o.shape)
 	spent(o.box, o.hub)
 	began := time.Now()
@@ -140,10 +140,10 @@ func (o *office) measure(do func()) step {
 	return step{took, up + down}
 }
 
-func (o *office) first() step {
+func (o *office) firstSync() step {
 	o.hub.save(3)
 	o.save(3)
-	return o.measure(func() { o.run(o.box) })
+	return o.timeStep(func() { o.run(o.box) })
 }
 
 func (o *office) save(n int) {
@@ -151,7 +151,7 @@ func (o *office) save(n int) {
 	o.saved += uint64(n)
 }
 
-func (o *office) edit() step { return o.measure(func() { o.save(1) }) }
+func (o *office) oneEdit() step { return o.timeStep(func() { o.save(1) }) }
 
 // reconnect ends the session, saves values of these sizes that don't compress, and measures the next session.
 func (o *office) reconnect(sizes ...int) step {
@@ -168,7 +168,7 @@ func (o *office) reconnect(sizes ...int) step {
 		_, err = o.box.node.SaveValue(scope, crdt.ClassRecords, b)
 		must(o.t, err)
 	}
-	return o.measure(func() { o.run(o.box) })
+	return o.timeStep(func() { o.run(o.box) })
 }
 
 // repeats returns how many datagrams the box and the hub have sent more than once.
@@ -193,7 +193,7 @@ func TestCallerSeesAStallWhereOnlySmallDatagramsPass(t *testing.T) {
 	for side, within := range []time.Duration{3 * time.Minute, 7 * time.Minute} { // the limits in DESIGN.md
 		synctest.Test(t, func(t *testing.T) {
 			o := newOffice(t, line.Shape{}, 1, nil)
-			o.first()
+			o.firstSync()
 			o.box.socket.air.mu.Lock()
 			o.sockets[side].most = 1000
 			o.box.socket.air.mu.Unlock()

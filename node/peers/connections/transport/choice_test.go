@@ -51,14 +51,15 @@ type office struct {
 	last      *modelConn // the latest that the province has accepted
 }
 
-func inOffice(t *testing.T, link conditions, test func(o *office)) {
-	synctest.Test(t, func(t *testing.T) {
-		o := &office{t: t, conditions: link, now: time.Now}
-		o.restart()
-		test(o)
+// newOffice needs virtual time.
+func newOffice(t *testing.T, link conditions) *office {
+	o := &office{t: t, conditions: link, now: time.Now}
+	o.restart()
+	t.Cleanup(func() {
 		o.hangUp()
 		time.Sleep(time.Hour) // Moves end.
 	})
+	return o
 }
 
 func (o *office) locked(do func()) {
@@ -215,7 +216,8 @@ func (c *modelConn) Close() error {
 }
 
 func TestGoodLinkStaysOnTCP(t *testing.T) {
-	inOffice(t, conditions{roundTrip: fibre}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: fibre})
 		for range 3 {
 			o.connect()
 			o.stay(time.Minute, 0)
@@ -225,7 +227,8 @@ func TestGoodLinkStaysOnTCP(t *testing.T) {
 }
 
 func TestSlowLinkCallsOverTheThinLinkFirstAlsoAfterARestart(t *testing.T) {
-	inOffice(t, conditions{roundTrip: satellite}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: satellite})
 		o.connect()
 		o.want("the first call", tcp, tcp)
 		for range 3 {
@@ -240,7 +243,8 @@ func TestSlowLinkCallsOverTheThinLinkFirstAlsoAfterARestart(t *testing.T) {
 }
 
 func TestLostPacketInAHandshakeMakesTheThinLinkGoFirst(t *testing.T) {
-	inOffice(t, conditions{roundTrip: 100 * time.Millisecond, lateTCP: time.Second}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: 100 * time.Millisecond, lateTCP: time.Second})
 		o.connect()
 		o.connect()
 		o.want("the second call", udp, tcp, udp)
@@ -248,7 +252,8 @@ func TestLostPacketInAHandshakeMakesTheThinLinkGoFirst(t *testing.T) {
 }
 
 func TestLinkThatProvesGoodGoesBackToTCP(t *testing.T) {
-	inOffice(t, conditions{roundTrip: satellite}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: satellite})
 		o.connect()
 		o.connect()
 		o.want("while it is slow", udp, tcp, udp)
@@ -266,7 +271,8 @@ func TestLinkThatProvesGoodGoesBackToTCP(t *testing.T) {
 
 func TestNetworkThatDropsUDPCostsOneShortWaitWhateverTheClockSays(t *testing.T) {
 	for _, leap := range []time.Duration{0, 10 * 365 * 24 * time.Hour, -10 * 365 * 24 * time.Hour} {
-		inOffice(t, conditions{roundTrip: satellite, noUDP: true}, func(o *office) {
+		synctest.Test(t, func(t *testing.T) {
+			o := newOffice(t, conditions{roundTrip: satellite, noUDP: true})
 			byTCP := o.connect()
 			if took := o.connect(); took != byTCP+5*time.Second || o.aborted.Load() != 2 {
 				t.Errorf("the second call took %s, and %d were aborted", took, o.aborted.Load())
@@ -291,7 +297,8 @@ func TestNetworkThatDropsUDPCostsOneShortWaitWhateverTheClockSays(t *testing.T) 
 }
 
 func TestShortSessionsAlsoRememberThatUDPIsDropped(t *testing.T) {
-	inOffice(t, conditions{roundTrip: satellite, noUDP: true}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: satellite, noUDP: true})
 		for range 4 {
 			o.restart()
 			o.connect()
@@ -301,7 +308,8 @@ func TestShortSessionsAlsoRememberThatUDPIsDropped(t *testing.T) {
 }
 
 func TestThinLinkIsTriedAgainWhenTCPFails(t *testing.T) {
-	inOffice(t, conditions{roundTrip: satellite, noTCP: true}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: satellite, noTCP: true})
 		o.stored = Memory{Poor: proved, SkipThin: dropped}
 		o.connect()
 		o.connect()
@@ -312,7 +320,8 @@ func TestThinLinkIsTriedAgainWhenTCPFails(t *testing.T) {
 func TestOutageChangesNoJudgementWheneverItEnds(t *testing.T) {
 	for roundTrip, on := range map[time.Duration]string{fibre: tcp, satellite: udp} {
 		for outage := time.Second; outage < 2*time.Minute; outage += time.Second {
-			inOffice(t, conditions{roundTrip: roundTrip}, func(o *office) {
+			synctest.Test(t, func(t *testing.T) {
+				o := newOffice(t, conditions{roundTrip: roundTrip})
 				o.connect()
 				o.connect()
 				o.downUntil = time.Now().Add(outage)
@@ -332,7 +341,8 @@ func TestOutageChangesNoJudgementWheneverItEnds(t *testing.T) {
 
 func TestGoodLinkEndsOnTCPAfterOneLongOutageUponAnother(t *testing.T) {
 	for outage := 10 * time.Second; outage < 2*time.Minute; outage += time.Second {
-		inOffice(t, conditions{roundTrip: fibre}, func(o *office) {
+		synctest.Test(t, func(t *testing.T) {
+			o := newOffice(t, conditions{roundTrip: fibre})
 			for range 3 {
 				o.downUntil = time.Now().Add(outage)
 				o.connect()
@@ -344,7 +354,8 @@ func TestGoodLinkEndsOnTCPAfterOneLongOutageUponAnother(t *testing.T) {
 }
 
 func TestNetworkThatBlocksTCPWaitsForItOnce(t *testing.T) {
-	inOffice(t, conditions{roundTrip: fibre, noTCP: true}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: fibre, noTCP: true})
 		o.connect()
 		for range 10 {
 			o.stay(time.Minute, 0)
@@ -357,14 +368,16 @@ func TestNetworkThatBlocksTCPWaitsForItOnce(t *testing.T) {
 }
 
 func TestVerySlowTCPStillConnectsWhereUDPIsDropped(t *testing.T) {
-	inOffice(t, conditions{roundTrip: 7 * time.Second, noUDP: true}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: 7 * time.Second, noUDP: true})
 		o.connect()
 		o.want("the first connection", tcp, tcp, tcp, udp)
 	})
 }
 
 func TestFastTransferMovesToTCPAndStaysThere(t *testing.T) {
-	inOffice(t, conditions{roundTrip: satellite}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: satellite})
 		o.stored = Memory{Poor: proved}
 		o.connect()
 		o.stay(time.Minute, 170e3) // the thin link's window in each round trip
@@ -379,7 +392,8 @@ func TestFastTransferMovesToTCPAndStaysThere(t *testing.T) {
 }
 
 func TestFastTransferStaysOnTheThinLinkWhereTCPIsBlocked(t *testing.T) {
-	inOffice(t, conditions{roundTrip: satellite, noTCP: true}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: satellite, noTCP: true})
 		o.stored = Memory{Poor: proved}
 		o.connect()
 		o.stay(15*time.Minute, 800e3)
@@ -388,7 +402,8 @@ func TestFastTransferStaysOnTheThinLinkWhereTCPIsBlocked(t *testing.T) {
 }
 
 func TestMovedConnectionIsClosedIfNobodyCallsAgain(t *testing.T) {
-	inOffice(t, conditions{roundTrip: satellite}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: satellite})
 		o.stored = Memory{Poor: proved, SkipThin: doubted}
 		o.connect()
 		time.Sleep(time.Minute)
@@ -399,7 +414,8 @@ func TestMovedConnectionIsClosedIfNobodyCallsAgain(t *testing.T) {
 }
 
 func TestThinOnlyAddressNeverCallsByTCP(t *testing.T) {
-	inOffice(t, conditions{roundTrip: 20 * time.Second}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: 20 * time.Second})
 		conn, err := o.chooser.Dial(o.t.Context(), ThinOnly+udp, ed25519.PublicKey("province"))
 		if err == nil {
 			_, err = conn.ReadFrame()
@@ -423,7 +439,8 @@ func (o *office) stall() {
 }
 
 func TestOfficeLeavesAThinLinkThatAnswersAndThenStalls(t *testing.T) {
-	inOffice(t, conditions{roundTrip: satellite}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: satellite})
 		o.stored = Memory{Poor: proved}
 		for range 2 {
 			o.restart()
@@ -446,7 +463,8 @@ func TestOfficeLeavesAThinLinkThatAnswersAndThenStalls(t *testing.T) {
 }
 
 func TestStallInAnOutageKeepsTheThinLinkFirst(t *testing.T) {
-	inOffice(t, conditions{roundTrip: satellite}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: satellite})
 		o.stored = Memory{Poor: proved}
 		o.connect()
 		for range 3 {
@@ -465,7 +483,8 @@ func TestStallInAnOutageKeepsTheThinLinkFirst(t *testing.T) {
 func TestDroppedUDPDoesNotDelayTheEndOfAnOutage(t *testing.T) {
 	for roundTrip, known := range map[time.Duration]Memory{fibre: {}, satellite: {Poor: proved, SkipThin: dropped}} {
 		for outage := time.Minute; outage < 2*time.Minute; outage += time.Second {
-			inOffice(t, conditions{roundTrip: roundTrip, noUDP: true, patienceTCP: 10 * time.Second}, func(o *office) {
+			synctest.Test(t, func(t *testing.T) {
+				o := newOffice(t, conditions{roundTrip: roundTrip, noUDP: true, patienceTCP: 10 * time.Second})
 				o.stored, o.downUntil = known, time.Now().Add(outage)
 				if late := o.connect() - outage - 4*roundTrip; late > time.Second {
 					t.Errorf("after an outage of %s, the office is %s later than by TCP alone", outage, late)
@@ -479,7 +498,8 @@ func TestDroppedUDPDoesNotDelayTheEndOfAnOutage(t *testing.T) {
 }
 
 func TestVerySlowThinLinkStillConnectsWhereTCPIsBlocked(t *testing.T) {
-	inOffice(t, conditions{roundTrip: 12 * time.Second, noTCP: true}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: 12 * time.Second, noTCP: true})
 		for range 3 {
 			if took := o.connect(); took > time.Minute {
 				t.Errorf("connecting took %s", took)
@@ -490,7 +510,8 @@ func TestVerySlowThinLinkStillConnectsWhereTCPIsBlocked(t *testing.T) {
 }
 
 func TestSummonMovesOwnThinCallToTCP(t *testing.T) {
-	inOffice(t, conditions{roundTrip: satellite}, func(o *office) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: satellite})
 		o.stored = Memory{Poor: proved}
 		o.connect()
 		go o.chooser.Summon(o.t.Context(), ed25519.PublicKey("province"))
