@@ -139,6 +139,10 @@ func rowOf(cells form.Values, of form.Ref) string {
 	return strings.Join(texts, " · ")
 }
 
+func (s *Service) reportsDesk() *reports.Desk {
+	return &reports.Desk{Engine: s.cfg.Unfiltered, Pack: s.cfg.Pack, Now: s.cfg.Now}
+}
+
 // repeats returns the places at which the report's other answers repeat a phrase. They go together, since a row whose
 // name stayed in one of them would count twice.
 func (s *Service) repeats(ctx context.Context, desk *reports.Desk, r record) (all []record, failed error) {

@@ -16,7 +16,6 @@ import (
 	"github.com/vungxa/vungxa/node/feature/audit"
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/feature/notices"
-	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/office/scores"
 	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/records/fields"
@@ -102,7 +101,7 @@ func (s *Service) Plan(ctx context.Context, refs []string) (plan ErasurePlan, er
 		return plan, err
 	}
 	plan.Records, plan.Refused = []PlannedRecord{}, []RefusedRecord{}
-	desk := &reports.Desk{Engine: s.cfg.Unfiltered, Pack: s.cfg.Pack, Now: s.cfg.Now}
+	desk := s.reportsDesk()
 	seen, mark := map[string]bool{}, sha256.New()
 	for i := 0; i < len(queue); i++ {
 		r := queue[i]

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/machine/accounts/cmdguard"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -147,6 +148,13 @@ func (s *Service) sightOf(ctx context.Context, caller route.Caller) sight {
 	return func(r record) bool {
 		if r.isHamletForm() {
 			return hamletforms.Sees(ctx, caller, s.cfg.Pack(), r.Values)
+		}
+		if r.phrase != nil {
+			desk := s.reportsDesk()
+			desk.Unguarded, desk.Sees = desk.Engine, caller.Records.Sees
+			if desk.AdmitOwn(ctx, r.text(reports.AnswerReport)) != nil {
+				return false
+			}
 		}
 		if r.Deleted {
 			_, err := caller.Records.DeletedRecord(ctx, r.c.ID, r.ID)
