@@ -15,7 +15,6 @@ import (
 var readsEverything = map[string]string{
 	"GET duplicates":             "It compares the applicants of all years with each other.",
 	"GET machines/{id}/holdings": "It counts all the people whose data a lost machine held.",
-	"POST erasures/plan":         missesNothing,
 	"POST erasures/search":       missesNothing,
 
 	"GET collections/{c}/records/{id}/person/holdings": missesNothing,
@@ -39,6 +38,9 @@ var stillGrows = map[string]string{
 	"engine.booksAt":     "Each closing, once after a start.",
 	"books.touchedSince": "A key for each closed book, once after a start.",
 	"books.yearsOf":      "The first entry of each year that a book's page offers.",
+
+	"privacy.bookReasons < privacy.Plan": "Each closing, since a reason for reopening may name the person.",
+	"engine.Family < privacy.family":     "Each closing, once after a start, since a reason may belong to the record.",
 
 	// These break the rule. docs/benchmarks.md lists them too.
 	"search.inSlots": "Up to 16 bytes for each record, to list the matches of a word or a filter.",
