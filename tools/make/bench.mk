@@ -45,7 +45,7 @@ bench-peers: ## compare store (RECORDS), encoding and sync with bbolt, SQLite, A
 	@$(MAKE) --no-print-directory bench-peers-sync
 
 RUNS ?= 20
-bench-peers-sync: quick-build ## compare only the sync, with p50 and p90 of RUNS runs; needs root and ten minutes
+bench-peers-sync: quick-build ## compare only the sync, with p50 and p90 of RUNS runs; needs root and 15 minutes
 	@cd $(PEERS)/sync && npm ci --omit=dev --prefer-offline --no-audit --no-fund --silent
 	@go test -tags integration,ondemand -count=1 -vet=off -timeout 0 -v -run '^TestSyncBesidePeers$$' ./node/app/bench \
 	  -peers.program '$(CURDIR)/bin/vungxa' -peers.runs $(RUNS)
