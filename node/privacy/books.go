@@ -1,6 +1,7 @@
 package privacy
 
 import (
+	"context"
 	"errors"
 	"maps"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/views/subset"
 )
 
 // This file finds a person in the reasons that leaders have typed to unlock an entry or to reopen a book.
@@ -38,8 +40,14 @@ func (s *Service) bookReasons() (open []record, err error) {
 	if !has {
 		return nil, nil
 	}
-	err = s.cfg.Unfiltered.EachHeld(c, s.cfg.OfficeScope, func(held engine.Held) {
-		if r := (record{Held: held, c: c}); r.isBookReason() && !r.erased() {
+	ids, err := s.cfg.Unfiltered.Candidates(c,
+		subset.Equal{Field: closedbooks.FieldAction, Value: string(closedbooks.Unlock)},
+		subset.Equal{Field: closedbooks.FieldAction, Value: string(closedbooks.Reopen)})
+	if err != nil {
+		return nil, err
+	}
+	err = s.eachOf(context.Background(), c, ids, func(r record) {
+		if r.isBookReason() && !r.erased() {
 			open = append(open, r)
 		}
 	})

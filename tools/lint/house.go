@@ -40,7 +40,7 @@ var builtFiles = Excuses{
 var shrinkingLists = []exceptionList{
 	{"node/testkit/pairs/limits.go", "limits", 28},
 	{"node/testkit/pairs/contradictions.go", "contradictions", 9},
-	{"node/app/daemon/growthroutes_test.go", "readsEverything", 6},
+	{"node/app/daemon/growthroutes_test.go", "readsEverything", 5},
 	{"node/app/daemon/growthroutes_test.go", "stillGrows", 17},
 	{"node/app/daemon/growthroutes_test.go", "neverAnswered", 15},
 }

@@ -39,9 +39,6 @@ var stillGrows = map[string]string{
 	"books.touchedSince": "A key for each closed book, once after a start.",
 	"books.yearsOf":      "The first entry of each year that a book's page offers.",
 
-	"privacy.bookReasons < privacy.Plan": "Each closing, since a reason for reopening may name the person.",
-	"engine.Family < privacy.family":     "Each closing, once after a start, since a reason may belong to the record.",
-
 	// These break the rule. docs/benchmarks.md lists them too.
 	"search.inSlots": "Up to 16 bytes for each record, to list the matches of a word or a filter.",
 

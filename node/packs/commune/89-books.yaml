@@ -12,7 +12,7 @@ collections:
     fields:
       - {id: 1, name: So, label: {vi: Sổ, en: Register}, type: text, max: 64, sortable: true}
       - {id: 2, name: Nam, label: {vi: Năm, en: Year}, type: integer, unit: năm dương lịch}
-      - {id: 3, name: Viec, label: {vi: Việc, en: Action}, type: text, max: 16}
+      - {id: 3, name: Viec, label: {vi: Việc, en: Action}, type: text, max: 16, filter: true}
       - {id: 4, name: ThuTu, label: {vi: Thứ tự, en: Sequence number}, type: integer}
       - {id: 5, name: Muc, label: {vi: Mục, en: Entry}, type: text, max: 64}
       - {id: 6, name: DaThay, label: {vi: Các lần lưu đã có trên máy, en: Saves that the machine had}, type: list,

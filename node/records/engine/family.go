@@ -203,7 +203,9 @@ func (s tieSource) subset() subset.Subset {
 	switch s.collection {
 	case naturalkey.Decisions:
 		return subset.Equal{Field: naturalkey.FieldRemovedIn, Value: s.register}
-	case closedbooks.Collection, hamletForms:
+	case closedbooks.Collection:
+		return subset.Equal{Field: closedbooks.FieldAction, Value: string(closedbooks.Unlock)}
+	case hamletForms:
 		return subset.All{}
 	}
 	return subset.Deleted{}

@@ -59,7 +59,7 @@ const positionsPerItem = 50
 // Values returns the values of the event's record.
 func (e Event) Values() (map[string]any, error) {
 	values := map[string]any{
-		"So": e.Register, "Nam": int64(e.Year), "Viec": string(e.Action), "ThuTu": e.Seq, "Muc": e.Entry.String(),
+		"So": e.Register, "Nam": int64(e.Year), FieldAction: string(e.Action), "ThuTu": e.Seq, "Muc": e.Entry.String(),
 		"LanhDao": e.Leader, "Luc": e.AtMS, "TongSo": int64(e.Total), "ChuaXong": int64(e.Unfinished),
 	}
 	if e.Reason != "" {
@@ -83,7 +83,7 @@ func Parse(id crdt.RecordID, values map[string]any) (Event, bool) {
 	entry, err := crdt.ParseRecordID(get[string](values, "Muc"))
 	e := Event{
 		Key: Key{get[string](values, "So"), int(get[int64](values, "Nam"))}, ID: id, Entry: entry,
-		Action: Action(get[string](values, "Viec")), Seq: get[int64](values, "ThuTu"),
+		Action: Action(get[string](values, FieldAction)), Seq: get[int64](values, "ThuTu"),
 		Leader: get[string](values, "LanhDao"), AtMS: get[int64](values, "Luc"), Reason: get[string](values, "LyDo"),
 		Total: int(get[int64](values, "TongSo")), Unfinished: int(get[int64](values, "ChuaXong")),
 		Unheard: get[[]string](values, "MayVang"),
@@ -167,3 +167,6 @@ func Replay(events []Event) Books {
 	}
 	return books
 }
+
+// FieldAction is the field that has an event's [Action], by which the index lists it.
+const FieldAction = "Viec"
