@@ -72,7 +72,7 @@ type column struct {
 // exceeds stepLimit counts as endless, as do the rest of its round.
 func TestSyncBesidePeers(t *testing.T) {
 	if *peersProgram == "" {
-		t.Skip("run make bench-peers-sync")
+		t.Skip("-peers.program is missing; make bench-peers-sync gives it")
 	}
 	probe, err := linetest.New(time.Now)
 	testkit.Check(t, err)
