@@ -107,6 +107,11 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
     select((ids) => ids.filter((id) => !some.some((form) => form.id === id)))
     setGrading(null)
   })
+  // The write is pending until the whole page has been read again, which she needn't wait for to take other forms.
+  const enterOnce = (some: HamletForm[]) => {
+    const pending = enter.isPending ? enter.variables.some : []
+    if (!some.some((form) => pending.some(({ id }) => id === form.id))) enter.mutate({ some })
+  }
   const decides = writes && state === 'waiting'
   // Her corrections are sent only from a form's own dialog.
   const plain = forms.filter((form) => !isCorrected(form))
@@ -114,7 +119,7 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
   const chosen = plain.filter((form) => form.state === 'waiting' && selected.includes(form.id))
   const enterChosen = () => {
     if (chosen.some(({ form }) => form === 'damage')) setGrading(chosen)
-    else if (!enter.isPending) enter.mutate({ some: chosen })
+    else enterOnce(chosen)
   }
   const titled = plain.map((form) => ({ id: form.id, title: nameOf(form, t) }))
   const ticks = useSelection(titled, { selected, select }, Infinity)
@@ -122,9 +127,9 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
     const needsLook = isCorrected(form) || form.listed || form.unfit || form.doubts || form.erased || !form.register
     // The second half of a double click would hit the row that has moved up.
     const press = ({ detail }: { detail: number }) => {
-      if (detail > 1 || enter.isPending) return
+      if (detail > 1) return
       if (needsLook || form.house) open(form.id)
-      else enter.mutate({ some: [form] })
+      else enterOnce([form])
     }
     return (
       <Button variant="default" data-next="" onClick={press}>

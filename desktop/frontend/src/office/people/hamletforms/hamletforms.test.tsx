@@ -93,6 +93,22 @@ it('enters a plain form with one click, and leads from its casualty to the repor
   expect(location.pathname).toBe('/reports/storm')
 })
 
+it('takes the next form while the page is still read again after the last, but not the same form twice', async () => {
+  const forms = [form('Chứ'), form('Súa'), form('Dơ', { house: 'Sập hẳn' })]
+  const hamletForms = vi.fn(() => new Promise<never>(() => {}))
+  hamletForms.mockResolvedValueOnce({ forms, total: 3, counts: { waiting: 3 } } as never)
+  const { enterHamletForms } = await list(forms, { hamletForms })
+  const enter = async (name: RegExp) =>
+    fireEvent.click(within(await screen.findByRole('row', { name })).getByRole('button', { name: 'Vào sổ' }))
+  await enter(/Chứ/)
+  await waitFor(() => expect(hamletForms).toHaveBeenCalledTimes(2))
+  await enter(/Chứ/)
+  await enter(/Súa/)
+  await enter(/Dơ/)
+  await screen.findByRole('dialog')
+  expect(vi.mocked(enterHamletForms).mock.calls).toEqual([[{ ids: ['Chứ'] }], [{ ids: ['Súa'] }]])
+})
+
 it('offers to begin the disaster report if there is none', async () => {
   await list([form('Chứ')], { enterHamletForms: answer({ outcomes: [{ ...saved('Chứ'), casualties: 1 }] }) })
   await press('Vào sổ')
