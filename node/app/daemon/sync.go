@@ -191,6 +191,8 @@ func (d *Daemon) newThinHost() (*thin.Host, error) {
 		Keys: keys, Directory: d.self.Directory, Listen: d.self.Config.Thin, MaxLines: maxPeers,
 		Now: now, Rand: d.opts.Rand, AcceptRevoked: true, Count: d.trafficCounter(),
 		Frugal: d.routing.meter.IsLow,
+		// Only the chooser dials, so it exists by then.
+		Overdue: func(peer ed25519.PublicKey, overdue bool) { d.routing.chooser.ThinOverdue(peer, overdue) },
 	})
 }
 

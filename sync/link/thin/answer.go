@@ -53,7 +53,11 @@ func (l *Line) receive(now time.Time, from netip.AddrPort, idx uint32, b []byte)
 	}
 	l.follow(now, from, len(b), pn == l.in.largest)
 	repeated := first+uint64(len(p.frames)) <= l.inbox.next
-	l.process(now, &p, first)
+	l.hearOverdue(&p, first, pn == l.in.largest)
+	oldest := l.outbox.base
+	if l.process(now, &p, first); l.outbox.base > oldest || l.outbox.done() {
+		l.waiting.since = time.Time{}
+	}
 	if !p.eliciting() {
 		return
 	}
@@ -158,7 +162,7 @@ func (l *Line) follow(now time.Time, from netip.AddrPort, size int, newest bool)
 		l.congestion, l.timing = newCongestion(now), timing{}
 		l.congestion.inFlight, l.history = inFlight, history{}
 	}
-	l.path, l.checks = next, 0
+	l.path, l.checks, l.waiting.since = next, 0, time.Time{}
 	if !l.unanswered.IsZero() { // what went to the old address couldn't be acknowledged
 		l.unanswered = now
 	}

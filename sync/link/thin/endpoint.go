@@ -36,6 +36,9 @@ type Config struct {
 	// InCall reports whether a frame may travel in a call, which has no forward secrecy. The first one that may not
 	// waits for the answer, with all that follow it. If InCall is nil, any may.
 	InCall func(frame []byte) bool
+	// Overdue is told when frames have stopped getting through on an outgoing connection, long before it stalls, and
+	// when they get through again. It must not block or call the endpoint, and may be nil.
+	Overdue func(peer ed25519.PublicKey, overdue bool)
 }
 
 // Endpoint runs a device's connections without doing any I/O. The caller passes in datagrams with Receive and time with

@@ -100,6 +100,9 @@ func (l *Line) workCall(now time.Time) {
 
 func (l *Line) makeCall() {
 	plain := l.firstFrames(maxDatagram - initialBytes - cookieBytes)
+	if l.probing {
+		plain[0] |= formConfirm
+	}
 	var err error
 	if l.call, _, _, err = l.handshake.WriteMessage(nil, plain); err != nil {
 		l.fail(fmt.Errorf("thin: call: %w", err))
@@ -163,7 +166,7 @@ func (e *Endpoint) receiveAnswer(now time.Time, b []byte) {
 
 func (l *Line) answeredBy(now time.Time, plain []byte, out, in *noise.CipherState) {
 	frames, err := decodeFrames(plain[0]&^formConfirm, plain[1:])
-	if err != nil {
+	if err != nil || l.probing {
 		l.fail(err)
 		return
 	}
@@ -283,7 +286,7 @@ func (e *Endpoint) answerCall(now time.Time, from netip.AddrPort, b, message []b
 	if !known {
 		return
 	}
-	frames, err := decodeFrames(plain[0], plain[1:])
+	frames, err := decodeFrames(plain[0]&^formConfirm, plain[1:])
 	if err != nil {
 		return
 	}
@@ -291,6 +294,7 @@ func (e *Endpoint) answerCall(now time.Time, from netip.AddrPort, b, message []b
 	if !ok {
 		return
 	}
+	pending = pending || plain[0]&formConfirm != 0 // a probe is never confirmed, so it displaces no session
 	e.taken(mark)
 	l := newLine(e, now)
 	l.peer, l.handshake, l.state, l.hold = peer, h, answering, now.Add(holdAnswer)

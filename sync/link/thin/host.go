@@ -34,8 +34,9 @@ type HostConfig struct {
 	// AcceptRevoked lets revoked devices call, so that whoever accepts their connections can tell them why they get
 	// nothing else.
 	AcceptRevoked bool
-	Count         func(peer ed25519.PublicKey, bytes int) // as in Config
-	Frugal        func() bool                             // as in Config
+	Count         func(peer ed25519.PublicKey, bytes int)    // as in Config
+	Frugal        func() bool                                // as in Config
+	Overdue       func(peer ed25519.PublicKey, overdue bool) // as in Config
 }
 
 // Host runs an Endpoint on a UDP socket. It dials and accepts Conns.
@@ -82,6 +83,7 @@ func newHost(c HostConfig, s socket) (*Host, error) {
 	e, err := NewEndpoint(Config{
 		Keys: c.Keys, Peer: peerOf(c.Directory, c.AcceptRevoked), Rand: c.Rand,
 		Stall: c.Stall, MaxLines: c.MaxLines, Count: c.Count, Frugal: c.Frugal, InCall: reconcile.IsGreeting,
+		Overdue: c.Overdue,
 	})
 	if err != nil {
 		return nil, err
@@ -216,6 +218,24 @@ func (h *Host) noWay(to netip.AddrPort) {
 // never a record. A failure shows in ReadFrame. Nothing is read until the peer has authenticated, and only the peer can
 // decrypt what is written.
 func (h *Host) Dial(ctx context.Context, address string, peer ed25519.PublicKey) (*Conn, error) {
+	return h.dial(ctx, address, peer, false)
+}
+
+// Probe returns nil once a peer has answered a call, which starts no session there and disturbs none. It fails with
+// ErrNoAnswer when ctx ends. Releases up to 1.3.0 don't answer such a call.
+func (h *Host) Probe(ctx context.Context, address string, peer ed25519.PublicKey) error {
+	conn, err := h.dial(ctx, address, peer, true)
+	if err != nil {
+		return err
+	}
+	defer context.AfterFunc(ctx, func() { _ = conn.Close() })() // Closing never fails.
+	if _, err := conn.ReadFrame(); !errors.Is(err, io.EOF) {
+		return fmt.Errorf("thin: probe %s: %w", address, ErrNoAnswer)
+	}
+	return nil
+}
+
+func (h *Host) dial(ctx context.Context, address string, peer ed25519.PublicKey, probing bool) (*Conn, error) {
 	to, err := resolve(ctx, address)
 	if err != nil {
 		return nil, err
@@ -234,6 +254,7 @@ func (h *Host) Dial(ctx context.Context, address string, peer ed25519.PublicKey)
 	if err != nil {
 		return nil, fmt.Errorf("thin: call %s: %w", address, err)
 	}
+	l.probing = probing
 	h.pump(now)
 	return newConn(h, l), nil
 }

@@ -50,6 +50,7 @@ type Line struct {
 	early     int    // frames in the first flight
 	pending   bool   // not offered to Accept until the peer is heard again
 	confirmed bool   // the peer has proved that it is live
+	probing   bool   // the call only asks whether the peer answers
 
 	send, recv *direction
 	names      []([cidBytes]byte) // registered
@@ -81,6 +82,7 @@ type Line struct {
 	bytes      [2]uint64 // in, out
 	reported   uint64    // those of them that Config.Count was told of
 
+	waiting     waiting
 	history     history
 	upSince     time.Time // when the link came back after it was down
 	missedUntil time.Time // when a datagram that hasn't come counts as lost; zero: none is missed
@@ -183,6 +185,7 @@ func (l *Line) workOpen(now time.Time) {
 	}
 	l.findLost(now)
 	l.countLoss(now)
+	l.watchOverdue(now)
 	l.transmit(now)
 	if l.closed.IsZero() || !l.outbox.done() || !l.inbox.ended {
 		return
@@ -430,6 +433,9 @@ func (l *Line) track(now time.Time, p *payload, size int) {
 	l.asked = now
 	if l.unanswered.IsZero() {
 		l.unanswered = now
+	}
+	if l.waiting.since.IsZero() && len(p.frames) > 0 {
+		l.waiting.since = now
 	}
 	l.soon(now.Add(l.probeWait()))
 }

@@ -46,7 +46,7 @@ const (
 	formNone    = 0
 	formSingle  = 1
 	formList    = 2
-	formConfirm = 0x80 // in a response: the caller must confirm that it is live
+	formConfirm = 0x80 // in a response: the caller must confirm that it is live; in a call: it is only a probe
 )
 
 // The kinds of control message in a data packet. One that isn't the packet's last has the high bit set.

@@ -1,7 +1,7 @@
 // Package transport chooses how a node reaches a peer: by TCP, or by the thin UDP link. The thin link goes first where
 // the link has proved slow or lossy, and TCP elsewhere. Once a call has failed, both are tried side by side. A
-// connection moves to TCP when it carries a fast transfer. The package also notices when a peer keeps refusing this
-// machine.
+// connection moves to TCP when it carries a fast transfer, or when its frames stop getting through. The package also
+// notices when a peer keeps refusing this machine.
 package transport
 
 import (
@@ -68,6 +68,7 @@ type linkState struct {
 	thinMissed bool              // the thin link went first and was silent, so the next call tries both
 	thinBroke  bool              // the thin link answered and later stalled, so the next call is by TCP
 	leaveThin  func()            // moves this node's own call from the thin link to TCP; nil if it isn't there
+	overdue    func(bool)        // is told whether that call's frames are overdue; likewise
 	failures   int               // calls by TCP that have failed since the peer last answered on either carrier
 	fastUntil  time.Time         // TCP goes first until then, after a fast transfer or at the peer's wish
 	moving     chan replica.Conn // gives the connection that is being made in the background; nil if none is
@@ -106,13 +107,16 @@ func (c *Chooser) update(peer ed25519.PublicKey, change func(*linkState)) (befor
 // arrives, its ReadFrame fails with [replica.ErrOtherWay].
 func (c *Chooser) Dial(ctx context.Context, address string, peer ed25519.PublicKey) (replica.Conn, error) {
 	if at, only := strings.CutPrefix(address, ThinOnly); only {
+		c.update(peer, func(s *linkState) { s.leaveThin, s.overdue = nil, nil })
 		return c.cfg.Thin.Dial(ctx, at, peer)
 	}
 	if conn, err := c.awaitMove(ctx, peer); conn != nil || err != nil {
 		return conn, err
 	}
 	to := target{c, peer, address, c.cfg.ThinAddress(peer)}
-	state := c.update(peer, func(s *linkState) { s.thinMissed, s.thinBroke, s.leaveThin = false, false, nil })
+	state := c.update(peer, func(s *linkState) {
+		s.thinMissed, s.thinBroke, s.leaveThin, s.overdue = false, false, nil, nil
+	})
 	switch {
 	case to.thinAt == "":
 	case state.thinMissed || state.failures > 0:
@@ -123,15 +127,12 @@ func (c *Chooser) Dial(ctx context.Context, address string, peer ed25519.PublicK
 		}
 		return to.dialBoth(ctx, state)
 	}
-	conn, err := to.dialFast(ctx, true, false)
 	if state.thinBroke {
-		c.update(peer, func(s *linkState) { s.thinStalled(err == nil) })
+		return to.dialAfterStall(ctx)
 	}
+	conn, err := to.dialFast(ctx, true, false)
 	if err != nil {
 		return nil, err
-	}
-	if state.thinBroke {
-		to.preferFast(fastPause)
 	}
 	return to.watchFast(conn, false), nil
 }

@@ -522,3 +522,46 @@ func TestSummonMovesOwnThinCallToTCP(t *testing.T) {
 		o.want("for another page", tcp)
 	})
 }
+
+// overdue tells the office whether its frames on the thin link are overdue.
+func (o *office) overdue(is bool) { o.chooser.ThinOverdue(ed25519.PublicKey("province"), is) }
+
+func TestOverdueThinLinkMovesToTCPAtOnceAndIsRememberedTheSecondTime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t, conditions{roundTrip: satellite})
+		o.stored = Memory{Poor: proved}
+		for range 2 {
+			o.restart()
+			o.connect()
+			o.overdue(true)
+			o.stay(4*satellite+time.Second, 0)
+			o.want("after connecting by TCP", tcp, udp, tcp)
+			o.stay(time.Hour, 0)
+			o.want("an hour later", tcp)
+		}
+		o.restart()
+		o.connect()
+		o.want("the third time", tcp, tcp)
+	})
+}
+
+func TestOverdueThinLinkLivesThroughAnOutageWithOneCallByTCP(t *testing.T) {
+	// The thin link is back before TCP has connected, or after TCP has given up.
+	for _, outage := range []time.Duration{5 * time.Second, 100 * time.Second} {
+		synctest.Test(t, func(t *testing.T) {
+			o := newOffice(t, conditions{roundTrip: satellite})
+			o.stored = Memory{Poor: proved, Stalled: true}
+			o.connect()
+			o.locked(func() { o.downUntil = time.Now().Add(outage) })
+			o.overdue(true)
+			o.stay(outage+satellite, 0)
+			o.overdue(false)
+			o.stay(time.Hour, 0)
+			if o.want("after the outage", udp, udp, tcp); o.stored != (Memory{Poor: proved}) {
+				t.Errorf("an outage of %s is remembered as %+v", outage, o.stored)
+			}
+			o.connect()
+			o.want("the next call", udp, udp)
+		})
+	}
+}

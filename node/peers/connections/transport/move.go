@@ -25,7 +25,8 @@ const (
 
 var errNoAnswer = errors.New("the thin link hasn't answered")
 
-// watchThin moves a connection to TCP when it is busy, or when nothing proves the link poor. It notes a stall.
+// watchThin moves a connection to TCP when it is busy or overdue, or when nothing proves the link poor. It notes a
+// stall.
 func (t target) watchThin(conn replica.Conn) replica.Conn {
 	toFast := func(pause time.Duration) {
 		t.move(conn, func() (replica.Conn, error) {
@@ -39,7 +40,9 @@ func (t target) watchThin(conn replica.Conn) replica.Conn {
 		})
 	}
 	var notBefore time.Time // of the next try for a fast transfer
-	t.update(t.peer, func(s *linkState) { s.leaveThin = func() { toFast(fastPause) } })
+	t.update(t.peer, func(s *linkState) {
+		s.leaveThin, s.overdue = func() { toFast(fastPause) }, t.whenOverdue(conn)
+	})
 	return t.watch(&stallingConn{Conn: conn, to: t}, func() {
 		if now := t.cfg.Now(); !now.Before(notBefore) {
 			notBefore = now.Add(fastPause)
@@ -50,6 +53,40 @@ func (t target) watchThin(conn replica.Conn) replica.Conn {
 			toFast(0)
 		}
 	})
+}
+
+// ThinOverdue is thin.Config.Overdue: it is told when frames stop getting through to a peer or from it, and when they
+// get through again. Calls must not overlap.
+func (c *Chooser) ThinOverdue(peer ed25519.PublicKey, overdue bool) {
+	if note := c.update(peer, nil).overdue; note != nil {
+		note(overdue)
+	}
+}
+
+// whenOverdue returns a function that calls by TCP beside a thin connection, once each time that it becomes overdue.
+// An outage looks the same as blocked UDP, so the connection stays unless TCP answers before it has recovered.
+func (t target) whenOverdue(conn replica.Conn) func(overdue bool) {
+	giveUp := func() {}
+	return func(overdue bool) {
+		if giveUp(); !overdue {
+			t.update(t.peer, func(s *linkState) { s.failures = 0 })
+			return
+		}
+		calling, cancel := context.WithCancel(context.Background())
+		giveUp = cancel
+		go t.move(conn, func() (replica.Conn, error) { return t.dialAfterStall(calling) })
+	}
+}
+
+// dialAfterStall calls by TCP when the thin link has stopped carrying frames, and notes what that shows.
+func (t target) dialAfterStall(ctx context.Context) (replica.Conn, error) {
+	conn, err := t.dialFast(ctx, true, false)
+	t.update(t.peer, func(s *linkState) { s.thinBroke = false; s.thinStalled(err == nil) })
+	if err != nil {
+		return nil, err
+	}
+	t.preferFast(fastPause)
+	return t.watchFast(conn, false), nil
 }
 
 // stallingConn is a thin connection that notes when it ends after an answer, although neither side has hung up.
@@ -76,7 +113,7 @@ func (t target) watchFast(conn replica.Conn, thinTried bool) replica.Conn {
 	if t.thinAt == "" {
 		return conn
 	}
-	t.update(t.peer, func(s *linkState) { s.leaveThin = nil })
+	t.update(t.peer, func(s *linkState) { s.leaveThin, s.overdue = nil, nil })
 	return t.watch(conn, func() { t.preferFast(fastPause) }, func() {
 		s := t.update(t.peer, nil)
 		if s.Poor > 0 && (thinTried || s.SkipThin == doubted) && !t.cfg.Now().Before(s.fastUntil) {
