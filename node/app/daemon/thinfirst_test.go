@@ -13,6 +13,7 @@ import (
 	"net/url"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -20,6 +21,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/app/doctor"
 	"github.com/vungxa/vungxa/node/base/system/ports"
 	"github.com/vungxa/vungxa/node/peers/addresses"
 	"github.com/vungxa/vungxa/node/peers/connections"
@@ -142,12 +144,23 @@ func TestSlowOfficeCallsAnHTTPSProvinceOverTheThinLinkUnlessUDPIsDropped(t *test
 	if calls := front.webCalls.Load(); calls != 0 {
 		t.Errorf("%d calls by HTTPS; want none", calls)
 	}
+	wantUDPToAnswer := func(when string) {
+		t.Helper()
+		checks := office.Diagnostics().Doctor(t.Context()).Checks
+		if !slices.ContainsFunc(checks, func(c doctor.HealthCheck) bool {
+			return strings.Contains(c.Finding.EN, "answers by UDP")
+		}) {
+			t.Errorf("%s, the doctor finds %+v", when, checks)
+		}
+	}
+	wantUDPToAnswer("on the thin link")
 
 	id := testkit.Must(datadir.ReadDevice(officeDir)).String()
 	if _, err := province.Visit(t.Context(), id); err != nil {
 		t.Errorf("the province can't open the office's page: %v", err)
 	}
 	wantWays("during a visit", connections.WebSocket, connections.Thin)
+	wantUDPToAnswer("on a WebSocket")
 
 	restart()
 	wantWays("before the office visits", connections.Thin, connections.Thin)
@@ -156,7 +169,12 @@ func TestSlowOfficeCallsAnHTTPSProvinceOverTheThinLinkUnlessUDPIsDropped(t *test
 	}
 	wantWays("during the office's visit", connections.WebSocket, connections.Thin)
 
+	restart()
+	wantWays("before UDP is blocked", connections.Thin, connections.Thin)
 	front.dropsUDP.Store(true)
+	petition(t, office)
+	wantWays("when UDP is blocked in mid-connection", connections.WebSocket, connections.Thin)
+
 	restart()
 	wantWays("when UDP is dropped", connections.WebSocket, connections.WebSocket)
 

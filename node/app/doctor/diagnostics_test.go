@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"os"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -30,6 +31,7 @@ import (
 	"github.com/vungxa/vungxa/node/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
+	"github.com/vungxa/vungxa/sync/link/thin"
 	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica"
 )
@@ -47,6 +49,7 @@ type situation struct {
 	Config
 	peer      PeerStatus
 	probes    map[string]error // by address
+	thin      []error          // of the probe by UDP, if there is such a way
 	proxy     string
 	webTime   time.Time
 	ahead     map[crdt.Device]time.Duration
@@ -83,9 +86,18 @@ func healthy() *situation {
 					all = append(all, way)
 				}
 			}
+			for range s.thin {
+				all = append(all, connections.Way{
+					Server: server.String(), Address: "tinh.example:8710", Kind: connections.Thin,
+					Source: connections.Configured,
+				})
+			}
 			return all, nil
 		},
 		Probe: func(_ context.Context, w connections.Way) (connections.Findings, error) {
+			if w.Kind == connections.Thin {
+				return connections.Findings{}, s.thin[0]
+			}
 			if w.Proxy != "" {
 				return connections.Findings{}, wstransport.ErrProxyRefused
 			}
@@ -368,5 +380,40 @@ func TestDoctorNamesTheAllowanceOnlyWhileFilesWait(t *testing.T) {
 			named = named || c.Result == Note && strings.Contains(c.Finding.EN, "allowance")
 		}
 		testkit.Equal(t, "the allowance is named", named, waits)
+	}
+}
+
+func TestDoctorTriesUDPAndCallsNothingUnreachableThatAnswersThere(t *testing.T) {
+	for name, c := range map[string]struct {
+		tcp, udp error
+		onlyUDP  bool
+		want     []string // a result and a finding
+	}{
+		"both work": {nil, nil, false, []string{"ok answers, and accepts", "ok answers by UDP"}},
+		"TCP is blocked": {
+			wstransport.ErrUnreachable, nil, false, []string{"note doesn't answer by TCP", "ok answers by UDP"},
+		},
+		"UDP is blocked": {nil, thin.ErrNoAnswer, false, []string{"ok answers, and", "note doesn't answer by UDP"}},
+		"both are blocked": {
+			wstransport.ErrUnreachable, thin.ErrNoAnswer, false,
+			[]string{"failed can't be reached", "note doesn't answer by UDP"},
+		},
+		"the only way is blocked": {nil, thin.ErrNoAnswer, true, []string{"warning doesn't answer by UDP"}},
+		"the key is locked away":  {nil, connections.ErrNotProbed, false, []string{"ok answers, and"}},
+	} {
+		s := healthy()
+		if s.unreachable(c.tcp); c.onlyUDP {
+			clear(s.probes)
+		}
+		s.thin = []error{c.udp}
+		checks := slices.DeleteFunc(New(s.Config).Doctor(t.Context()).Checks, func(c HealthCheck) bool {
+			return c.ID != "port"
+		})
+		if !slices.EqualFunc(checks, c.want, func(got HealthCheck, want string) bool {
+			result, says, _ := strings.Cut(want, " ")
+			return got.Result == result && strings.Contains(got.Finding.EN, says)
+		}) {
+			t.Errorf("%s: got %+v; want %q", name, checks, c.want)
+		}
 	}
 }

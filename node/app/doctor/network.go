@@ -83,10 +83,10 @@ func (s *Service) checkWays(d *Diagnosis, seen survey) (checks []HealthCheck) {
 		reached[p.Server] = reached[p.Server] || p.err == nil || errors.Is(p.err, link.ErrRefused)
 	}
 	for _, p := range seen.probes {
-		if p.Kind == connections.Thin { // It answers only a real session, whose state the connection's check has.
+		if errors.Is(p.err, connections.ErrNotProbed) {
 			continue
 		}
-		found := s.checkWay(d, p)
+		found := s.checkWay(d, p, seen.probes)
 		if found.Result == Failed && !errors.Is(p.err, link.ErrRefused) {
 			if why := excuse(d, p, seen.probes, reached[p.Server]); why != nil {
 				found.Result, found.Advice = Note, why
@@ -131,12 +131,15 @@ func excuse(d *Diagnosis, p *probe, all []*probe, reached bool) *node.Text {
 	return nil
 }
 
-func (s *Service) checkWay(d *Diagnosis, p *probe) HealthCheck {
+func (s *Service) checkWay(d *Diagnosis, p *probe, all []*probe) HealthCheck {
 	peer := PeerStatus{Name: p.name}
 	if i := slices.IndexFunc(d.Peers, func(known PeerStatus) bool { return known.Device == p.Server }); i >= 0 {
 		peer.Kind = d.Peers[i].Kind
 	}
 	where := word("%s tại %s", "%s at %s", peer.label(), p.Address)
+	if p.Kind == connections.Thin {
+		return checkThinWay(p, all, where)
+	}
 	id := "port"
 	if p.Proxy != "" {
 		id, where = "proxy", word("%s qua proxy %s", "%s through the proxy %s", where, p.Proxy)
@@ -145,6 +148,11 @@ func (s *Service) checkWay(d *Diagnosis, p *probe) HealthCheck {
 		return slices.ContainsFunc(targets, func(target error) bool { return errors.Is(p.err, target) })
 	}
 	found := check(id, Failed, "Không tới được %s.", "%s can't be reached.", where).because(p.err)
+	if slices.ContainsFunc(all, func(other *probe) bool {
+		return other.Server == p.Server && other.Kind == connections.Thin && other.err == nil
+	}) {
+		found = check(id, Failed, "%s không trả lời bằng TCP.", "%s doesn't answer by TCP.", where).because(p.err)
+	}
 	switch {
 	case p.err == nil && slices.ContainsFunc(d.Peers, func(peer PeerStatus) bool {
 		return peer.Device == p.Server && peer.diskFull()
@@ -165,6 +173,27 @@ func (s *Service) checkWay(d *Diagnosis, p *probe) HealthCheck {
 		return found.advise("%s", "%s", impersonal(advice)) // It is a fixed sentence, without the error's text.
 	}
 	return found
+}
+
+// checkThinWay words a probe by UDP. Silence is no fault where the peer has another kind of way.
+func checkThinWay(p *probe, all []*probe, where phrase) HealthCheck {
+	const id = "port"
+	if p.err == nil {
+		return check(id, OK, "%s trả lời bằng UDP.", "%s answers by UDP.", where)
+	}
+	found := check(id, Warning, "%s không trả lời bằng UDP.", "%s doesn't answer by UDP.", where).because(p.err)
+	why, known := connections.Explain(p.err)
+	if !known {
+		why = node.Textf("Hãy kiểm tra mạng và địa chỉ.", "Check the network and the address.")
+	}
+	if !slices.ContainsFunc(all, func(other *probe) bool {
+		return other.Server == p.Server && (other.Kind != connections.Thin || other.err == nil)
+	}) {
+		return found.advise("%s", "%s", impersonal(why))
+	}
+	found.Result = Note
+	return found.advise("UDP không bắt buộc: nó giúp đường truyền chậm đồng bộ nhanh hơn. %s",
+		"UDP is optional: it lets a slow link sync sooner. %s", impersonal(why))
 }
 
 // adviseOnPort tells a port that is closed from one whose packets are dropped.

@@ -2,6 +2,9 @@ package connections
 
 import (
 	"context"
+	"crypto/ecdh"
+	"crypto/ed25519"
+	"crypto/rand"
 	"crypto/x509"
 	"errors"
 	"fmt"
@@ -17,11 +20,12 @@ import (
 	"github.com/vungxa/vungxa/node/peers/discovery"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
+	thinlink "github.com/vungxa/vungxa/sync/link/thin"
 )
 
 // Errors of [Router.Probe] that no other package defines.
 var (
-	ErrNotProbed = errors.New("the thin link can't be probed")
+	ErrNotProbed = errors.New("the thin link can't be probed without its keys")
 	ErrLocked    = errors.New("the main machine is locked")
 	ErrHandshake = errors.New("something answers, but doesn't complete the handshake of a Vùng Xa server")
 )
@@ -51,7 +55,9 @@ type Findings struct {
 //   - [ErrLocked]: the office's main machine answers that it waits to be unlocked.
 //   - [link.ErrWrongPeer]: another Vùng Xa machine has this address.
 //   - [link.ErrRefused]: the right server answers, and refuses this machine, which is revoked or unknown there.
-//   - [ErrNotProbed]: the way is the thin link, so nothing was tried.
+//   - [thinlink.ErrNoAnswer]: UDP is blocked, or the server is off, runs 1.3.0 or doesn't know this machine. A server
+//     answers a revoked machine on the thin link too.
+//   - [ErrNotProbed]: the way is the thin link, whose key is sealed or missing, so nothing was tried.
 func (r *Router) Probe(ctx context.Context, way Way) (found Findings, err error) {
 	device, err := crdt.ParseDevice(way.Server)
 	server, known := r.cfg.Self.Directory.ByDevice(device)
@@ -63,7 +69,7 @@ func (r *Router) Probe(ctx context.Context, way Way) (found Findings, err error)
 	var conn net.Conn
 	switch way.Kind {
 	case Thin:
-		return found, ErrNotProbed
+		return found, r.probeThin(ctx, way.Address, server.PeerKey)
 	case TCP:
 		conn, err = wstransport.DialTCP(ctx, way.Address)
 	case WebSocket:
@@ -86,11 +92,37 @@ func (r *Router) Probe(ctx context.Context, way Way) (found Findings, err error)
 	return found, err
 }
 
-// Reaches reports whether a server answers at one of some addresses that are among its ways.
+// thinProbeTimeout allows for three calls. It is short because many networks drop UDP.
+const thinProbeTimeout = 10 * time.Second
+
+func (r *Router) probeThin(ctx context.Context, address string, server ed25519.PublicKey) error {
+	self := r.cfg.Self
+	if self.Keys.Noise == nil {
+		return ErrNotProbed
+	}
+	host, err := thinlink.NewHost(thinlink.HostConfig{
+		Keys: []*ecdh.PrivateKey{self.Keys.Noise}, Directory: self.Directory, Now: time.Now, Rand: rand.Reader,
+	})
+	if err != nil {
+		return err
+	}
+	defer host.Close()
+	ctx, cancel := context.WithTimeout(ctx, thinProbeTimeout)
+	defer cancel()
+	err = host.Probe(ctx, address, server)
+	if _, isName := errors.AsType[*net.DNSError](err); isName {
+		return fmt.Errorf("%w: %w", wstransport.ErrName, err)
+	} else if errors.Is(err, thinlink.ErrNoKey) {
+		return fmt.Errorf("%w: %w", ErrNotProbed, err)
+	}
+	return err
+}
+
+// Reaches reports whether a server answers at one of some addresses that are among its fast ways.
 func (r *Router) Reaches(ctx context.Context, server string, addresses []string) bool {
 	all, _ := r.List() // Without a list there is no way to try.
 	return slices.ContainsFunc(all, func(way Way) bool {
-		if way.Server != server || !slices.Contains(addresses, way.Address) {
+		if way.Server != server || way.Kind == Thin || !slices.Contains(addresses, way.Address) {
 			return false
 		}
 		_, err := r.Probe(ctx, way)
@@ -155,8 +187,13 @@ var explanations = []struct {
 		"Có máy trả lời, nhưng không phải máy chủ Vùng Xa, hoặc đường truyền quá chậm.",
 		"Something answers, but it isn't a Vùng Xa server, or the connection is too slow."},
 	{ErrNotProbed,
-		"Đường truyền chậm (UDP) không thử riêng được.",
-		"The thin link (UDP) can't be tested by itself."},
+		"Chưa có khóa của đường truyền chậm (UDP), nên không thử được.",
+		"The thin link (UDP) can't be tested without its keys."},
+	{thinlink.ErrNoAnswer,
+		"Có thể tường lửa chặn UDP, mất mạng, hoặc máy chủ tắt. Máy chủ chạy bản 1.3.0 trở về trước không trả lời " +
+			"phép thử này.",
+		"A firewall may block UDP, the network may be down, or the server off. A server on 1.3.0 or earlier doesn't " +
+			"answer this test."},
 }
 
 // Explain says what an error of a way means, and what to do. ok is false for any other error.
