@@ -25,7 +25,7 @@ func (f firewallCmd) Run(c *console) error {
 		return node.Errorf(node.Invalid,
 			"Máy chủ được gọi từ ngoài mạng nội bộ. Hãy tự mở các cổng của nó trong tường lửa: %s.",
 			"a server is called from beyond the local subnet; open its ports in the firewall yourself: %s",
-			strings.Join(province.FirewallPorts(config), ", "))
+			portsToOpen(c, config))
 	}
 	wall := firewall.New(f.Dir, config.Sync)
 	ports := strings.Join(wall.Ports(), ", ")
@@ -44,4 +44,15 @@ func (f firewallCmd) Run(c *console) error {
 	}
 	c.say("Đã mở cho mạng nội bộ: %s", "Open to the local subnet: %s", ports)
 	return nil
+}
+
+// portsToOpen lists a server's ports, and marks the thin link's as optional.
+func portsToOpen(c *console, config *datadir.Config) string {
+	ports := province.FirewallPorts(config)
+	for i, port := range ports {
+		if strings.HasPrefix(port, "udp/") {
+			ports[i] += c.pick(" (không bắt buộc)", " (optional)")
+		}
+	}
+	return strings.Join(ports, ", ")
 }

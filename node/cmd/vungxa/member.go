@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"path/filepath"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/internal/osfile"
@@ -224,7 +223,7 @@ func (m memberJoin) Run(ctx context.Context, c *console) error {
 	c.level = level.Of(config.Province.Code)
 	c.say("Máy này đang được thêm vào %s. Khi chạy, nó tự lấy dữ liệu rồi phục vụ các {xã}.", "This machine is being added to %s. When it runs it fills itself, and then serves {offices}.", config.Province.Name)
 	c.say("Chạy nó:             vungxa run --dir %s", "Run it:               vungxa run --dir %s", osfile.Quote(m.Dir))
-	c.say("Mở trong tường lửa:  %s", "Open in the firewall: %s", strings.Join(province.FirewallPorts(config), ", "))
+	c.say("Mở trong tường lửa:  %s", "Open in the firewall: %s", portsToOpen(c, config))
 	if ports.IsWeb(m.Code) || ports.IsWeb(m.Address) {
 		m.explainReverseProxy(c, ports.Number(config.Sync))
 	}

@@ -131,7 +131,7 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 	c.say("Chạy nó:                  vungxa run --dir %s",
 		"Run it:                    vungxa run --dir %s", osfile.Quote(n.Dir))
 	c.say("Tên đăng nhập:            %s", "Sign in as:                %s", officer)
-	c.say("Mở trong tường lửa:       %s", "Open in the firewall:      %s", strings.Join(open, ", "))
+	c.say("Mở trong tường lửa:       %s", "Open in the firewall:      %s", portsToOpen(c, config))
 	c.say("Đặt địa chỉ:              vungxa {province} address --dir %s https://TÊN-MIỀN",
 		"Set its address:           vungxa {province} address --dir %s https://DNS-NAME", osfile.Quote(n.Dir))
 	c.say("In khóa để cất trong két: vungxa {province} key print --dir %s --to TỆP.html",

@@ -19,7 +19,6 @@ import (
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/machine/keys/protection"
 	"github.com/vungxa/vungxa/node/peers/joining/founding"
-	"github.com/vungxa/vungxa/node/server/province"
 	"github.com/vungxa/vungxa/node/storage/datadir"
 )
 
@@ -151,7 +150,7 @@ func (s serverSetup) explainRest(c *console, officer, address string) error {
 			"3. Set up nginx with /usr/share/vungxa/nginx.conf, and open tcp/443 in the firewall.")
 		recommendThinPort(c, ports.Number(config.Thin))
 	} else {
-		c.say("3. Mở trong tường lửa: %s", "3. Open in the firewall: %s", strings.Join(province.FirewallPorts(config), ", "))
+		c.say("3. Mở trong tường lửa: %s", "3. Open in the firewall: %s", portsToOpen(c, config))
 	}
 	c.say("4. Mở http://%[1]s/ qua ssh -L %[1]s:%[1]s MÁY_CHỦ, đăng nhập bằng tên %[2]s, và mời các {xã}.",
 		"4. Open http://%[1]s/ through ssh -L %[1]s:%[1]s SERVER, sign in as %[2]s, and invite the {communes}.",
