@@ -26,6 +26,10 @@ const (
 	readsAtOnce = 6
 	// readsPatience is how long finished answers wait for the others, so that the page is drawn once for all of them.
 	readsPatience = 100 * time.Millisecond
+	// readsHeldBytes of finished answers end that wait.
+	readsHeldBytes = 1 << 20
+	// readsChunkBytes is the most that is written at once, since each write has a deadline.
+	readsChunkBytes = 32 << 10
 )
 
 // Read is a request that changes nothing: a GET, or a search in a register.
@@ -49,7 +53,7 @@ func (s *server) registerReads() {
 		func(_ context.Context, _ route.Caller, in *readsInput) (*huma.StreamResponse, error) {
 			return &huma.StreamResponse{Body: func(ctx huma.Context) {
 				r, w := humago.Unwrap(ctx)
-				s.answerReads(w, r, in.Body.Reads)
+				answerReads(w, in.Body.Reads, func(read Read) (int, []byte) { return s.answerRead(r, read) })
 			}}, nil
 		}))
 	content := &huma.MediaType{Schema: &huma.Schema{Type: huma.TypeString}}
@@ -57,15 +61,16 @@ func (s *server) registerReads() {
 }
 
 // answerReads returns when all reads have ended, also if the client has gone, since the node may close after that.
-func (s *server) answerReads(w http.ResponseWriter, r *http.Request, reads []Read) {
-	events := make(chan []byte, len(reads))
+// A read keeps its turn until its answer is taken, so a slow client holds the others back and they don't fill memory.
+func answerReads(w http.ResponseWriter, reads []Read, answer func(Read) (status int, body []byte)) {
+	events := make(chan []byte)
 	go func() {
 		defer close(events)
 		var group errgroup.Group
 		group.SetLimit(readsAtOnce)
 		for i, read := range reads {
 			group.Go(func() error {
-				status, body := s.answerRead(r, read)
+				status, body := answer(read)
 				events <- fmt.Appendf(nil, "event: %d %d\ndata: %s\n\n", i, status, body)
 				return nil
 			})
@@ -84,9 +89,12 @@ func (s *server) answerReads(w http.ResponseWriter, r *http.Request, reads []Rea
 		case <-patience:
 			patience = nil
 		}
-		if !gone && (patience == nil || !open) {
-			gone = sendEvents(w, held.String()) != nil
-			held.Reset()
+		if patience != nil && open && held.Len() < readsHeldBytes {
+			continue
+		}
+		for held.Len() > 0 {
+			chunk := held.Next(readsChunkBytes)
+			gone = gone || sendEvents(w, string(chunk)) != nil
 		}
 	}
 }

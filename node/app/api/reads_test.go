@@ -2,9 +2,14 @@ package api
 
 import (
 	"fmt"
+	"net/http/httptest"
+	"os"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
+	"time"
 )
 
 type readAnswer struct {
@@ -85,4 +90,39 @@ func TestReadsNeitherWriteNorStream(t *testing.T) {
 		t.Errorf("the record has become version %v", now)
 	}
 	b.ask("POST", "/api/v0/reads", fieldValues{"reads": make([]Read, 65)}).is(422)
+}
+
+// slowClient takes 64 KiB a second, and only counts them.
+type slowClient struct {
+	*httptest.ResponseRecorder
+	deadline time.Time
+	taken    atomic.Int64
+}
+
+func (c *slowClient) SetWriteDeadline(at time.Time) error { c.deadline = at; return nil }
+
+func (c *slowClient) WriteString(text string) (int, error) {
+	if time.Sleep(time.Duration(len(text)) * time.Second / (64 << 10)); time.Now().After(c.deadline) {
+		return 0, os.ErrDeadlineExceeded
+	}
+	c.taken.Add(int64(len(text)))
+	return len(text), nil
+}
+
+func TestLargeReadsWaitForASlowClientAndAllArrive(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const size = 1 << 20
+		client, body := &slowClient{ResponseRecorder: httptest.NewRecorder()}, make([]byte, size)
+		var made atomic.Int64
+		var tooMany atomic.Bool
+		answerReads(client, make([]Read, 64), func(Read) (int, []byte) {
+			if made.Add(size)-client.taken.Load() > 8*size {
+				tooMany.Store(true)
+			}
+			return 200, body
+		})
+		if tooMany.Load() || client.taken.Load() < 64*size {
+			t.Errorf("more than eight answers held at once: %v; %d bytes arrived", tooMany.Load(), client.taken.Load())
+		}
+	})
 }
