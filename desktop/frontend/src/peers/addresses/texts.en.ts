@@ -14,9 +14,12 @@ export default {
     unset: 'Nobody has set this address yet. Check that it can be reached from outside.',
     thinPort: 'Optional: open UDP port {{port}}, so that communes with a slow link sync sooner.',
     since:
-      'Announced at {{at}}: {{learned}} of {{all}} {{all, plural(one: commune; other: communes)}} {{learned, plural(one: has; other: have)}} learned it, and {{reached}} {{reached, plural(one: has; other: have)}} connected to it.',
+      'Announced at {{at}}: {{learned}} of {{all}} {{all, plural(one: commune; other: communes)}} ' +
+      '{{learned, plural(one: has; other: have)}} learned it, and ' +
+      '{{reached}} {{reached, plural(one: has; other: have)}} connected to it.',
     behind:
-      'Keep the old address until all communes have learned the new one. If it is gone, send them a USB drive as usual, or ask them to enter the new address under Settings › Join the province.',
+      'Keep the old address until all communes have learned the new one. If it is gone, ' +
+      'send them a USB drive as usual, or ask them to enter the new address under Settings › Join the province.',
     communes: 'Which communes have learned the address',
     commune: 'Commune',
     state: 'State',
@@ -31,7 +34,8 @@ export default {
   atCentre: {
     addresses: {
       behind:
-        'Keep the old address until all provinces have learned the new one, or ask them to enter it under Settings › The centre.',
+        'Keep the old address until all provinces have learned the new one, ' +
+        'or ask them to enter it under Settings › The centre.',
       older: 'If this lasts, the province may need a newer program.',
     },
   },
