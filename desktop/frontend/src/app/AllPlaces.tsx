@@ -1,8 +1,9 @@
-// Gathers every page that this officer can open, for the search boxes.
-import type { ReactNode } from 'react'
+// Gathers every page that this officer can open, once for the menu and the search boxes.
+import { createContext, type ReactNode } from 'react'
 import { useNode, useRights, useSchema } from '../base/api/queries'
 import { showDate } from '../base/format/time'
 import { useWords } from '../base/i18n'
+import type { Entry } from '../base/ui/menu'
 import { Places, type Place } from '../base/ui/places'
 import { paths, type Route } from '../base/ui/router'
 import { receives } from '../office/dossiers/reception/state'
@@ -21,6 +22,8 @@ import { reportsFirstTexts } from '../office/reports/texts.first'
 import { provinceFirstTexts } from '../server/province/texts.first'
 import { appTexts } from './texts'
 
+export const MenuEntries = createContext<Entry[]>([])
+
 export function AllPlaces({ route, children }: { route: Route; children: ReactNode }) {
   const { menu, others } = useMenu(route)
   const all: Place[] = [
@@ -32,7 +35,11 @@ export function AllPlaces({ route, children }: { route: Route; children: ReactNo
   const distinct = all.filter(
     (place) => all.find(({ to, label }) => to === place.to && label === place.label) === place,
   )
-  return <Places value={distinct}>{children}</Places>
+  return (
+    <MenuEntries value={menu}>
+      <Places value={distinct}>{children}</Places>
+    </MenuEntries>
+  )
 }
 
 function useDisasterPages(): Place[] {

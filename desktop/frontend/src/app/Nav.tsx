@@ -1,7 +1,7 @@
 // The left edge of every page: whose office this is, where one can go, how the connection is, and who works here.
 // On a narrow screen it folds into a bar at the bottom, with the first three entries and a button for the rest.
 import { Menu } from '@mantine/core'
-import { useState } from 'react'
+import { useContext, useState } from 'react'
 import { useNode, useRights, useSchema } from '../base/api/queries'
 import { AskHelp } from '../server/requests/AskHelp'
 import { useInOffice } from '../server/requests/queries'
@@ -15,7 +15,8 @@ import { LanguageSwitch } from '../base/ui/LanguageSwitch'
 import { inboxPaths } from '../office/registers/inbox/paths'
 import { useMessages } from '../office/dossiers/reception/today/queue'
 import { todayTexts } from '../office/dossiers/reception/today/texts'
-import { useHasToday, useMenu } from './menu'
+import { MenuEntries } from './AllPlaces'
+import { useHasToday } from './menu'
 import { Link, navigate, paths, type Route } from '../base/ui/router'
 import { useSession } from '../base/ui/session'
 import css from './shell.module.css'
@@ -43,7 +44,7 @@ const icons: Partial<Record<string, IconName>> = {
 export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
   const { t } = useWords(appTexts)
   const node = useNode().data
-  const { menu } = useMenu(route)
+  const menu = useContext(MenuEntries)
   const schema = useSchema().data
   const [unfolded, setUnfolded] = useState(false)
   const { may, known } = useRights()

@@ -1,5 +1,5 @@
 // The frame of every page: the way about, what needs a hand, and the page itself.
-import { useEffect, useState, type ReactNode } from 'react'
+import { createContext, useContext, useEffect, useState, type ReactNode } from 'react'
 import { usePathname } from 'wouter/use-browser-location'
 import { AccentKey } from '../office/dossiers/suggest/AccentKey'
 import { BackgroundReader } from '../office/documents/pdftext/SearchableText'
@@ -44,8 +44,17 @@ export function Shell() {
         <a className="skip" href="#main" onClick={skipToMain}>
           {t('app.skip')}
         </a>
-        <WithAlerts nav={<Nav route={route} onHelp={() => setHelp(true)} />}>
-          <AllPlaces route={route}>{page}</AllPlaces>
+        <WithAlerts>
+          <AllPlaces route={route}>
+            <Nav route={route} onHelp={() => setHelp(true)} />
+            <div className={css.content}>
+              <TourBar />
+              <AlertsAbove />
+              <main id="main" tabIndex={-1} className={css.main}>
+                {page}
+              </main>
+            </div>
+          </AllPlaces>
         </WithAlerts>
         <AccentKey />
         <BackgroundReader paused={route.page === 'new'} />
@@ -55,19 +64,16 @@ export function Shell() {
   )
 }
 
+const Above = createContext<ReactNode>(null)
+
+const AlertsAbove = () => useContext(Above)
+
 /** It is apart from `Shell`, so that an alert that comes or goes draws neither the menu nor the page again. */
-function WithAlerts({ nav, children }: { nav: ReactNode; children: ReactNode }) {
+function WithAlerts({ children }: { children: ReactNode }) {
   const alerts = useAlerts(useIsLive())
   return (
     <NoticeBoard value={alerts.notices}>
-      {nav}
-      <div className={css.content}>
-        <TourBar />
-        {alerts.above}
-        <main id="main" tabIndex={-1} className={css.main}>
-          {children}
-        </main>
-      </div>
+      <Above value={alerts.above}>{children}</Above>
     </NoticeBoard>
   )
 }

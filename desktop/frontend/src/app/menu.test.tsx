@@ -4,6 +4,7 @@ import type { Right, Session } from '../base/api/types'
 import { boats, nodeState, schema } from '../testkit/pack'
 import { draw, fakeApi } from '../testkit/render'
 import { useMenu } from './menu'
+import { AllPlaces } from './AllPlaces'
 import { Nav } from './Nav'
 import { paths } from '../base/ui/router'
 import { SessionProvider } from '../base/ui/session'
@@ -108,7 +109,9 @@ it('keeps its entries with a USB drive, entered documents, owed reports and a ne
   const session = { secret: '', officer: { id: 'o', name: 'O' }, passwordSet: true, byCode: false }
   const nav = (
     <SessionProvider value={{ session, signOut: vi.fn(), lock: vi.fn(), askPassword: vi.fn() }}>
-      <Nav route={{ page: 'kpi' }} onHelp={vi.fn()} />
+      <AllPlaces route={{ page: 'kpi' }}>
+        <Nav route={{ page: 'kpi' }} onHelp={vi.fn()} />
+      </AllPlaces>
     </SessionProvider>
   )
   await draw(nav, { api: fakeApi({ ...counter, ...answers }) })

@@ -35,7 +35,7 @@ export function Tasks({ schema, title, listed = title, tasks, asked = [], insert
   const chances = useDelays(tasks, isRead)?.chances ?? []
   const rows = workOf(
     schema,
-    tasks.map((task) => ({ task })),
+    isRead ? tasks.map((task) => ({ task })) : [],
     ({ task }, collection) => {
       const { missing, phone, submission } = task
       const usual = usualWork({ task })
