@@ -11,6 +11,18 @@ if [[ ! $VERSION =~ ^$number\.$number\.$number$ ]]; then
   exit 2
 fi
 
+# Older versions of Go have known vulnerabilities. The go tool fetches another like a module, and checks its checksum.
+least_go=1.26.12
+has_least_go() {
+  local has
+  has=$(go env GOVERSION) && [ "$(printf '%s\n' "go$least_go" "${has%% *}" | sort -V | head -n 1)" = "go$least_go" ]
+}
+has_least_go || export GOTOOLCHAIN=go$least_go
+if ! has_least_go; then
+  echo "A release needs Go $least_go or newer, which couldn't be fetched. Install it from https://go.dev/dl/." >&2
+  exit 2
+fi
+
 export OUT=$PWD/bin/release.partial
 rm -rf "$OUT"
 mkdir -p "$OUT"

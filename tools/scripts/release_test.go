@@ -19,11 +19,23 @@ func sourceArchive(t *testing.T) string {
 	place(t, root, "firmware/disk/make.sh", "#!/bin/sh\necho $VERSION $SOURCE_DATE_EPOCH >$OUT/vungxa-box.img\n")
 	place(t, root, "deploy/packages/make.sh", "#!/bin/sh\nrm -f $OUT/vungxa*\necho >$OUT/VungXa-$VERSION.zip\n")
 	place(t, root, "tools/scripts/program.sh", "#!/bin/sh\necho $2 >$1\n")
+	installGo(t, root, "go1.99.0", false)
 	committed := time.Unix(1_750_000_000, 0)
 	if err := os.Chtimes(filepath.Join(root, "go.mod"), committed, committed); err != nil {
 		t.Fatal(err)
 	}
 	return root
+}
+
+// installGo gives a source a go tool of this version. It fetches the one that GOTOOLCHAIN names only if it is online.
+func installGo(t *testing.T, root, version string, online bool) {
+	t.Helper()
+	fetch := "exit 1"
+	if online {
+		fetch = "echo $GOTOOLCHAIN"
+	}
+	place(t, root, "path/go", "#!/bin/sh\ncase $GOTOOLCHAIN in go*) "+fetch+" ;; *) echo "+version+" ;; esac\n")
+	t.Setenv("PATH", filepath.Join(root, "path")+string(os.PathListSeparator)+os.Getenv("PATH"))
 }
 
 func checkRelease(t *testing.T, root, version string) {
@@ -63,4 +75,30 @@ func TestARefusedOrFailedReleaseLeavesTheLastOneWhole(t *testing.T) {
 		t.Errorf("a release without programs passed: %q", output)
 	}
 	checkRelease(t, root, "3.4.5")
+}
+
+func TestAReleaseIsNeverBuiltWithAnOlderGoThanItNames(t *testing.T) {
+	for _, c := range []struct {
+		installed string
+		online    bool
+		want      string // It is empty if the release is refused.
+	}{
+		{"go1.26.8", true, "go1.26.12"},
+		{"go1.26.8", false, ""},
+		{"go1.26.12", false, "go1.26.12"},
+		{"go1.26.100", false, "go1.26.100"},
+	} {
+		root := sourceArchive(t)
+		installGo(t, root, c.installed, c.online)
+		place(t, root, "tools/scripts/program.sh", "#!/bin/sh\ngo env GOVERSION >$1\n")
+		output, ok := call(t, root, []string{"VERSION=", "GOTOOLCHAIN=local"}, releaseScript)
+		builtWith, err := os.ReadFile(filepath.Join(root, "bin/release/vungxa-3.4.5-linux-amd64"))
+		if c.want == "" {
+			if ok || !os.IsNotExist(err) || !strings.Contains(output, "Go 1.26.12 or newer") {
+				t.Errorf("%+v wasn't refused (%v): %s", c, err, output)
+			}
+		} else if err != nil || strings.TrimSpace(string(builtWith)) != c.want {
+			t.Errorf("%+v was built with %q (%v): %s", c, builtWith, err, output)
+		}
+	}
 }
