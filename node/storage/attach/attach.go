@@ -27,6 +27,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"syscall"
 
@@ -140,10 +141,17 @@ func (s *Store) path(n name) string {
 // Put durably stores the content of r and returns its hash and size. Identical content is stored once. The error is
 // node.TooLarge if it exceeds the store's limit.
 func (s *Store) Put(ctx context.Context, r io.Reader) (h Hash, size int64, err error) {
-	return s.receive(ctx, r, func(h Hash) error {
+	h, size, err = s.receive(ctx, r, func(h Hash) error {
 		s.pin(h)
 		return errors.Join(s.noteUnsent(h), s.markUnclaimed(s.name(h)))
 	})
+	if refusal, ok := errors.AsType[*fs.PathError](err); ok && strings.HasPrefix(refusal.Path, filepath.Clean(s.dir)) {
+		return h, 0, node.Errorf(node.Unavailable,
+			"Ổ đĩa đã đầy hoặc bị lỗi nên chưa lưu được tệp (%w). Hãy báo người quản trị, rồi đính kèm lại.",
+			"the disk is full or faulty, so the file wasn't stored (%w); tell the administrator, and attach it again",
+			refusal.Err)
+	}
+	return h, size, err
 }
 
 func (s *Store) pin(h Hash) {

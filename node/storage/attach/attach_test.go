@@ -146,6 +146,23 @@ func TestPutThatFailsLeavesNothing(t *testing.T) {
 	}
 }
 
+func TestPutThatTheDiskRefusesSaysSo(t *testing.T) {
+	dir := t.TempDir()
+	s := open(t, dir)
+	put(t, s, content(10))
+	incoming := filepath.Join(dir, dirIncoming)
+	if err := errors.Join(os.Remove(incoming), os.WriteFile(incoming, nil, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	if _, _, err := s.Put(context.Background(), bytes.NewReader(content(20))); node.CodeOf(err) != node.Unavailable {
+		t.Errorf("%v; want that the disk refuses", err)
+	}
+	unreadable := iotest.ErrReader(&fs.PathError{Op: "read", Path: "scan.pdf", Err: fs.ErrPermission})
+	if _, _, err := open(t, t.TempDir()).Put(context.Background(), unreadable); node.CodeOf(err) == node.Unavailable {
+		t.Errorf("%v; want no blame on the disk for a source that can't be read", err)
+	}
+}
+
 // What a crash leaves in the middle of a Put goes when the store is opened.
 func TestCrashInTheMiddleOfAPut(t *testing.T) {
 	dir := t.TempDir()
