@@ -33,7 +33,7 @@ code_lists:
 
   PhanLoaiHo:
     label: {vi: Phân loại hộ, en: Poverty classes}
-    source: Quyết định 24/2021/QĐ-TTg, qua nguồn thứ cấp; các mã là của chương trình
+    source: Quyết định 24/2021/QĐ-TTg, hết hiệu lực từ 03/02/2027, qua nguồn thứ cấp; các mã là của chương trình
     confidence: S
     also: {poor: [Nghèo, N, HN], near_poor: [Cận nghèo, CN, HCN], not_poor: [Thoát nghèo, Thoát cận nghèo]}
     items:
