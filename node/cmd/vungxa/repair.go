@@ -139,6 +139,11 @@ func (r repairCmd) tellLost(c *console, done recovery.Repaired) {
 			"%d records whose entries are lost were kept. Until those entries are back, "+
 				"this machine can't send these records to others, and `vungxa verify` reports the loss.", done.Kept)
 	}
+	for _, name := range done.TooLarge {
+		c.say("Hồ sơ %s quá lớn nên chỉ giữ được một phần. Hãy giữ kho cũ cho tới khi phần còn lại về qua đồng bộ.",
+			"Record %s is so large that only a part was kept. Keep the old store until syncing has brought the rest.",
+			name)
+	}
 	if done.SavedAgain > 0 {
 		c.say("Đã lưu lại %d hồ sơ, giữ nguyên số, ngày và người lưu. Các hồ sơ này sẽ được gửi đi khi đồng bộ.",
 			"%d records were saved again, with their numbers, dates and authors. They will be sent when syncing.",

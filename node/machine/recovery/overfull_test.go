@@ -126,3 +126,19 @@ func TestALargeRecordLosesOnlyTheVersionWhoseEntryIsLost(t *testing.T) {
 		})
 	}
 }
+
+func TestRepairNamesARecordThatCannotHoldAllThatWasSalvaged(t *testing.T) {
+	const saved = 30
+	o, peer := newOffice(t), newOffice(t)
+	id := peer.writeRivals(saved)
+	atPeer := peer.segments()
+	check(t, o.Engine.Ingest(t.Context(), atPeer))
+	o.lose("r", "t") // Without their seals, the entries can't hold the record's long values.
+	r := o.mustRepair("")
+	kept := len(testkit.Must(o.Engine.Get(t.Context(), "meetings", id)).Cells["BienBan"].Siblings)
+	if want := []string{"meetings/" + id.String()}; kept == saved || !slices.Equal(r.TooLarge, want) {
+		t.Errorf("the repair keeps %d of %d versions, and names %v; want %v", kept, saved, r.TooLarge, want)
+	}
+	check(t, o.Engine.Ingest(t.Context(), atPeer))
+	wantVersions(t, o.Engine, id, saved)
+}

@@ -51,6 +51,7 @@ type Repaired struct {
 
 	OlderBackups []uint64 `json:"older_backups,omitempty"` // also read, because the newest may lack something
 	Kept         int      `json:"kept,omitempty"`          // records that show what entries in Lost wrote
+	TooLarge     []string `json:"too_large,omitempty"`     // collection/id of those that can't hold all of it
 	Emptied      bool     `json:"emptied,omitempty"`       // the store had once lost everything, so Lost may be incomplete
 	Unsettled    bool     `json:"unsettled,omitempty"`     // verification goes on reporting a loss, and no backup expires
 

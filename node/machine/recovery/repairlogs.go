@@ -269,14 +269,18 @@ func (l *logMender) keepRecords() error {
 
 func (l *logMender) keep(records []*crdt.Record) error {
 	wanted := func(w crdt.Write) bool { return l.rivals[w.Pos()] != w.Stamp && !l.isLeftOver(w.Pos()) }
-	keepWrites := l.fresh.KeepWrites
-	if l.stranded != nil {
-		keepWrites = l.stranded.Add
-	}
-	return keepWrites(records, wanted, func(r *crdt.Record, lost []crdt.Pos) {
+	kept := func(r *crdt.Record, lost []crdt.Pos) {
 		l.kept[r.Ref.ID()] = true
 		for _, at := range lost {
 			l.shown[at.Log] = max(l.shown[at.Log], at.Seq)
+		}
+	}
+	if l.stranded != nil {
+		return l.stranded.Add(records, wanted, kept)
+	}
+	return l.fresh.KeepWrites(records, wanted, kept, func(r *crdt.Record) {
+		if name := r.Collection + "/" + r.Ref.ID().String(); !slices.Contains(l.report.TooLarge, name) {
+			l.report.TooLarge = append(l.report.TooLarge, name)
 		}
 	})
 }

@@ -32,17 +32,20 @@ func (e *Engine) Skip(next *crdt.Entry) error {
 }
 
 // KeepWrites merges into the stored records those writes of salvaged records whose entries aren't stored, and for which
-// wanted returns true. It calls kept with each record that has such writes, and their entries' positions.
+// wanted returns true. It calls kept with each record that has such writes, and their entries' positions. It calls
+// tooLarge instead if the record can't hold them, since such values have no entries to stay in.
 func (e *Engine) KeepWrites(
-	records []*crdt.Record, wanted func(crdt.Write) bool, kept func(*crdt.Record, []crdt.Pos),
+	records []*crdt.Record, wanted func(crdt.Write) bool,
+	kept func(*crdt.Record, []crdt.Pos), tooLarge func(*crdt.Record),
 ) error {
 	e.write.Lock()
 	defer e.write.Unlock()
-	return e.keepWrites(records, wanted, kept)
+	return e.keepWrites(records, wanted, kept, tooLarge)
 }
 
 func (e *Engine) keepWrites(
-	records []*crdt.Record, wanted func(crdt.Write) bool, kept func(*crdt.Record, []crdt.Pos),
+	records []*crdt.Record, wanted func(crdt.Write) bool,
+	kept func(*crdt.Record, []crdt.Pos), tooLarge func(*crdt.Record),
 ) error {
 	lost := make([][]crdt.Pos, len(records))
 	err := e.update(func(b *batch) (err error) {
@@ -55,9 +58,11 @@ func (e *Engine) keepWrites(
 	})
 	if half := len(records) / 2; errors.Is(err, store.ErrTooBig) {
 		if half == 0 {
-			return nil // The record can't hold more, and these values have no entries to stay in.
+			tooLarge(records[0])
+			return nil
 		}
-		return errors.Join(e.keepWrites(records[:half], wanted, kept), e.keepWrites(records[half:], wanted, kept))
+		return errors.Join(e.keepWrites(records[:half], wanted, kept, tooLarge),
+			e.keepWrites(records[half:], wanted, kept, tooLarge))
 	}
 	for i, r := range records {
 		if err == nil && len(lost[i]) > 0 {
