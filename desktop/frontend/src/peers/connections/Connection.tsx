@@ -121,12 +121,11 @@ function Ways({ ways }: { ways: Way[] }) {
       id: 'test',
       header: t('connection.test'),
       kind: 'actions',
-      cell: (way) =>
-        way.kind !== 'thin' && (
-          <Button variant="default" onClick={() => probe.isPending || probe.mutate(way)}>
-            {t('connection.test')}
-          </Button>
-        ),
+      cell: (way) => (
+        <Button variant="default" onClick={() => probe.isPending || probe.mutate(way)}>
+          {t('connection.test')}
+        </Button>
+      ),
     },
   ]
   const address = probe.variables?.address ?? ''

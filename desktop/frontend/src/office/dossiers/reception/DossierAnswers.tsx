@@ -48,7 +48,10 @@ export function DossierAnswers({ collection, record, readOnly }: Props) {
   const unread = unreadLines(collection, record.values)
   if (schema === undefined || questions.length + unread.length === 0) return null
   const open = openAnswers(collection, record).map(({ field }) => field)
-  const shown = questions.filter(({ field }) => open.includes(field) || typedAnswer(field, record.values) !== '')
+  const isAnswered = ({ field }: Question) => typedAnswer(field, record.values) !== ''
+  // Gaps are marked among answers. Without any answer, one line says it for all.
+  const isBegun = unread.length > 0 || questions.some(isAnswered)
+  const shown = questions.filter((one) => isAnswered(one) || (isBegun && open.includes(one.field)))
   const warningsOn = ({ field }: Question) =>
     record.flags.filter(({ fields }) => fields[0] === field.name || fields[0] === field.year)
   const close = () => {
@@ -69,7 +72,7 @@ export function DossierAnswers({ collection, record, readOnly }: Props) {
   )
   if (shown.length + unread.length === 0)
     return (
-      edit && (
+      (edit || open.length > 0) && (
         <Card title={t('answers.title')} aside={edit}>
           <p className={view.quiet}>{t('answers.none')}</p>
         </Card>

@@ -261,6 +261,13 @@ it('shows what is open and what can’t be read, and saves only the answer that 
   expect(change.mock.calls[0]?.[2].values).toEqual({ TenMe: 'không có' })
 })
 
+it('says once that nothing is answered', async () => {
+  const record = { ...boat({ MaTTHC: '1.1.000.00' }), unanswered: ['TenMe', 'Ben'] }
+  await draw(<DossierAnswers collection={dossiers} record={record} readOnly />)
+  await screen.findByText('chưa ghi')
+  expect(screen.queryByText('Họ tên mẹ')).toBeNull()
+})
+
 it('puts the cursor in the amount when the fee is opened', async () => {
   await receive({})
   await userEvent.click(screen.getByRole('button', { name: 'Ghi mức phí' }))
