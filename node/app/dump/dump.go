@@ -232,9 +232,10 @@ func Raw(pack *schema.Pack, raw []byte, tell func(Entry) error, skip func(error)
 }
 
 // isWithheld reports whether a server holds a collection only as an office's safe copy. One that it doesn't know may be
-// confidential in the office's later release.
+// confidential in the office's later release, unless it is one of the province's own registers.
 func isWithheld(pack *schema.Pack, scope crdt.Scope, collection string) bool {
 	_, known := pack.Collection(collection)
+	known = known || strings.HasPrefix(collection, schema.ProvincePrefix)
 	isServer := len(pack.SafeCopies) > 0
 	return pack.IsSafeCopy(collection) || isServer && !known && strings.HasPrefix(string(scope), "c/")
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/app/dump"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
@@ -110,6 +111,23 @@ func TestAServerWithholdsWhatAnOfficeSavedInARegisterThatItDoesNotKnow(t *testin
 	for _, op := range entries(t, box, pack)[0].Ops {
 		if !op.Withheld || op.Value != nil {
 			t.Errorf("an unknown register is dumped: %v", op)
+		}
+	}
+}
+
+func TestAServerDumpsWhatAnOfficeSavedInTheProvincesOwnRegister(t *testing.T) {
+	_, box := newBox(t)
+	box.Create("petitions", map[string]any{"NoiDung": "A"})
+	for log, head := range testkit.Must(box.Heads("c/00001")) {
+		entry := testkit.Must(wire.DecodeEntry(testkit.Must(box.Segment(log, 0, head.Seq)).Entries[0]))
+		for i := range entry.Ops {
+			entry.Ops[i].Collection = "tinh_ho_chua" // A damaged store's pack lacks the province's registers.
+		}
+		var all []dump.Entry
+		raw, pack := testkit.Must(wire.EncodeEntry(entry)), testkit.Pack(t).ForProvince()
+		testkit.Check(t, dump.Raw(pack, raw, collect(&all), func(err error) { t.Fatal(err) }))
+		if op := all[0].Ops[0]; op.Withheld {
+			t.Errorf("the province's own register is withheld: %v", op)
 		}
 	}
 }
