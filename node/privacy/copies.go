@@ -21,7 +21,7 @@ func (s *Service) possibleCopies(ctx context.Context, planned []record) (copies 
 	key := naturalkey.Key{Kind: naturalkey.Listed}
 	for _, c := range s.registers() {
 		byValue := map[string][]record{}
-		subsets := []subset.Subset{subset.Deleted{}} // They still hold their data.
+		subsets := []subset.Subset{subset.Deleted{}, subset.Uncreated{}} // They still hold their data.
 		for _, r := range planned {
 			if r.c.ID != c.ID || !naturalkey.HasLists(c) || r.restricted() {
 				continue

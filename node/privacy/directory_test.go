@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/testkit"
@@ -89,5 +90,30 @@ func TestACopySavedAfterThePlanStopsTheOrder(t *testing.T) {
 				t.Errorf("the next plan points out %v; want %s", plan.Refused, copied)
 			}
 		})
+	}
+}
+
+func TestAPlanPointsOutACopyWhoseCreationHasNotArrived(t *testing.T) {
+	o := newOffice(t)
+	laptop, third := o.Laptop("00001"), o.Laptop("00001")
+	values := map[string]any{"MaHoSo": portalCode, "ChuHoSo": "Lò Thị", "MaTTHC": "1.001193", "TrangThaiHoSo": "10"}
+	rows := []engine.Row{{Key: portalCode, Values: values}}
+	id := testkit.Must(laptop.Upsert(t.Context(), "Lan", "dossiers", rows, false))[0].Record
+	o.Sync(laptop, third)
+	third.Write(engine.Change{
+		Collection: "dossiers", Record: &id, Seen: testkit.Must(third.Get(t.Context(), "dossiers", id)).Version,
+		Restate: true,
+		Values: map[string]any{
+			"MaHoSo": portalCode, "ChuHoSo": name, "MaTTHC": "1.001193", "NgayTiepNhan": o.Now().UnixMilli(),
+		},
+	})
+	for log, head := range testkit.Must(third.Heads("c/00001")) {
+		if log.Device == third.ID {
+			check(t, o.box.Ingest(t.Context(), []*wire.Segment{testkit.Must(third.Segment(log, 0, head.Seq))}))
+		}
+	}
+	plan := testkit.Must(o.Plan(t.Context(), []string{o.dossier(name, "NgayTiepNhan", o.Now().UnixMilli())}))
+	if len(plan.Refused) != 1 || plan.Refused[0].Ref != "dossiers/"+id.String() {
+		t.Errorf("the plan points out %v, want the copy", plan.Refused)
 	}
 }

@@ -166,6 +166,9 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 	add(nil, byte(Edited))
 	add(nil, byte(Hidden))
 	add(nil, indexDeleted)
+	if naturalkey.HasLists(c) && !byScope {
+		add(nil, indexUncreated)
+	}
 	add([]any{holderForm(c), c.Work, c.Secret, fold.Version}, indexTag)
 	if c.Secret != nil {
 		add(c.Secret, indexDisputed)

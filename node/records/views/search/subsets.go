@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/records/constraints/claims"
+	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
 	"github.com/vungxa/vungxa/node/records/facts"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/records/views"
@@ -25,6 +26,8 @@ const (
 	indexAmended = 'm' // each of views.Record.AmendedMS
 	indexRounds  = 'z' // the beginning and the end of each round of reopened work
 	indexWritten = 'b' // the book's year, a log's hash and how far it has written; not with Config.ByScope
+
+	indexUncreated = 'U' // nothing; only where naturalkey.HasLists holds, and not with Config.ByScope
 
 	logBytes = 8
 )
@@ -47,6 +50,9 @@ func (x *Index) addSubsets(r *views.Record, add func(kind byte, parts ...[]byte)
 		}
 		for _, claim := range r.Claims {
 			add(indexClaim, claimKey(claim))
+		}
+		if r.Existence == crdt.Unknown && naturalkey.HasLists(r.Collection) {
+			add(indexUncreated)
 		}
 	}
 }
@@ -108,6 +114,8 @@ func (s *search) inSubset(of subset.Subset) ([]crdt.RecordID, error) {
 		return s.inAny(append(s.maybeRestricted(), s.band(byte(Hidden)))...)
 	case subset.Deleted:
 		return s.inAny(s.band(indexDeleted), s.band(byte(Edited)))
+	case subset.Uncreated:
+		return s.inAny(s.band(indexUncreated))
 	case subset.Amended:
 		return s.inAny(s.moments(indexAmended, of.FromMS, of.ToMS))
 	case subset.WrittenBeyond:

@@ -44,6 +44,8 @@ type (
 	Restricted struct{}
 	// Deleted has the deleted records, including those that were edited meanwhile.
 	Deleted struct{}
+	// Uncreated has the records whose creation hasn't arrived. The index lists only an office's dossiers.
+	Uncreated struct{}
 	// Amended has the records with more than a plain payment, of which some entry counts or was saved between two
 	// moments. It includes deleted ones.
 	Amended struct{ FromMS, ToMS int64 }
@@ -73,6 +75,7 @@ func (OnePerValue) isSubset()   {}
 func (Active) isSubset()        {}
 func (Restricted) isSubset()    {}
 func (Deleted) isSubset()       {}
+func (Uncreated) isSubset()     {}
 func (Amended) isSubset()       {}
 func (WrittenBeyond) isSubset() {}
 func (Claiming) isSubset()      {}
