@@ -24,7 +24,14 @@ import (
 // This file finds and erases a person in the answers to reports and to an office's own forms. An answer lists many
 // people, so each place that names her is chosen by itself, as "COLLECTION/ID/CELL/FROM-TO".
 
-var phraseLabel = node.Text{VI: "Họ tên hoặc số của người này trong một ô", EN: "Her name or number in one cell"}
+var (
+	phraseLabel    = node.Text{VI: "Họ tên hoặc số của người này trong một ô", EN: "Her name or number in one cell"}
+	restOfRowLabel = node.Text{VI: "Phần còn lại của dòng", EN: "The rest of the row"}
+)
+
+// undecodedCell is in no form. It has the whole text of an earlier value that can't be decoded, so that a search finds
+// her words there too, and an order erases that value.
+var undecodedCell = form.Ref{Sheet: 999, Row: 1, Col: 1}
 
 // phrase is a place in an answer.
 type phrase struct {
@@ -55,9 +62,15 @@ func (s *Service) versionsOf(r record) ([]form.Values, error) {
 	f, _ := r.c.Field(reports.AnswerCells)
 	written, err := s.cfg.Unfiltered.EverWritten(r.c.ID, r.ID)
 	for _, encoded := range written[f.ID] {
-		value, _ := f.Decode([]byte(encoded))
-		items, _ = value.([]string)
-		cells, _ = reports.DecodeCells(items)
+		value, notAList := f.Decode([]byte(encoded))
+		earlier, _ := value.([]string)
+		if slices.Equal(earlier, items) {
+			continue
+		}
+		cells, notCells := reports.DecodeCells(earlier)
+		if notAList != nil || notCells != nil {
+			cells = form.Values{undecodedCell: cmp.Or(strings.Join(earlier, ""), strings.ToValidUTF8(encoded, " "))}
+		}
 		versions = append(versions, cells)
 	}
 	return versions, err

@@ -163,3 +163,37 @@ func TestAnErasureTakesHerWordsFromAReportsDraft(t *testing.T) {
 		t.Errorf("the draft is %s, %v", draft, err)
 	}
 }
+
+func TestAnExtractQuotesOnlyHerWordsOfAnAnswer(t *testing.T) {
+	o := newOffice(t)
+	o.sent("report_answers", 1, "B5="+name+", con ông Hà Văn Xa|C5=Vi Văn Bên")
+	dossier := o.dossier(name)
+	extract := testkit.Must(o.Extract(t.Context(), dossier, o.mentionsOf(dossier), seesAll))
+	if text := asJSON(extract); !strings.Contains(text, name) || strings.Contains(text, "Văn") ||
+		len(extract[0].Withheld) == 0 {
+		t.Errorf("her extract is %s, want her name, and the rest of the row as withheld", text)
+	}
+	if offered := asJSON(testkit.Must(o.Holdings(t.Context(), dossier, seesAll))); !strings.Contains(offered, "Bên") {
+		t.Errorf("the officer sees %s, want the whole row", offered)
+	}
+}
+
+func TestAnEarlierValueThatCannotBeDecodedIsSearchedAndErased(t *testing.T) {
+	o := newOffice(t)
+	id := o.sent("report_answers", 1, "D5=3")
+	for _, cells := range []string{"?=" + name, "B5=* * *abc|D5=3"} {
+		seen := testkit.Must(o.box.Get(t.Context(), "report_answers", id)).Version
+		testkit.Must(o.box.Save(t.Context(), engine.Save{Officer: "Hoa", Keeper: reports.Keeper, Changes: []engine.Change{{
+			Collection: "report_answers", Record: &id, Seen: seen, Values: map[string]any{"So": []string{cells}},
+		}}}))
+	}
+	offered := o.mentionsOf(o.dossier(name))
+	if len(offered) != 1 {
+		t.Fatalf("offered %q, want the earlier value", offered)
+	}
+	check(t, o.erase("theo đơn", offered...))
+	held := testkit.Must(o.box.EverWritten("report_answers", id))[3]
+	if len(held) != 1 || !strings.HasSuffix(held[0], "B5=* * *abc|D5=3") {
+		t.Errorf("the answer and its history have %q", held)
+	}
+}

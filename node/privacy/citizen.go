@@ -183,10 +183,14 @@ func (s *Service) Extract(
 				}
 			}
 		}
-		if h.hidden && h.phrase != nil {
+		switch {
+		case h.hidden && h.phrase != nil:
 			disclosed.Withheld = append(disclosed.Withheld, phraseLabel)
-		} else if h.hidden {
+		case h.hidden:
 			disclosed.Withheld = append(disclosed.Withheld, statementLabel)
+		case h.phrase != nil: // Nothing says which of a row's other words are about her.
+			h.mentions = []DisclosedFact{{phraseLabel, h.phrase.In(h.phrase.cell)}}
+			disclosed.Withheld = append(disclosed.Withheld, restOfRowLabel)
 		}
 		classes, err := s.povertyClasses(h.record)
 		if err != nil {
