@@ -2,6 +2,7 @@ package privacy
 
 import (
 	"crypto/rand"
+	"slices"
 	"strings"
 	"testing"
 
@@ -109,4 +110,39 @@ func TestSomebodyWhoIsOnlyTypedIntoAHandoutCanAskForAnErasure(t *testing.T) {
 			t.Errorf("%s stays: %t, with the totals %v", text, !stays, after.Totals)
 		}
 	}
+}
+
+func TestAnOfficerDecidesAboutTheSignedSheetThatEachErasureLeaves(t *testing.T) {
+	o := newOffice(t)
+	_, home := o.copied(households.Households, households.Household{Head: "Lý A Sử", Hamlet: "Hạ"})
+	env := part.Env{Unfiltered: o.box.Engine, Pack: o.cfg.Pack, Scope: o.cfg.OfficeScope, Now: o.Now, Rand: rand.Reader}
+	s := &handouts.Service{Env: env, Roll: benefits.New(benefits.Config{Env: env}).Roll}
+	in := handouts.NewHandout{Key: "key", Title: "Quà Tết", From: households.Households, Money: "600000"}
+	id := testkit.Must(s.Make(t.Context(), "Hoa", in, []string{home.String()})).ID
+	var sheet string
+	for _, hamlet := range []string{"Đoài", "Hạ"} {
+		action := handouts.HandoutAction{Action: "sheet", Hamlet: hamlet}
+		sheet = handouts.Sheets + "/" + testkit.Must(s.Act(t.Context(), "Hoa", id, action)).ID
+		record, file := o.record(sheet).ID, schema.File{Name: "ky.pdf", Type: "application/pdf", Size: 1}
+		testkit.Must(o.box.Save(t.Context(), engine.Save{Officer: "Hoa", Keeper: "handouts", Changes: []engine.Change{
+			{Collection: handouts.Sheets, Record: &record, Values: map[string]any{"TepDinhKem": []string{file.Item()}}},
+		}}))
+	}
+	eraseTyped := func(person string) {
+		row := households.IDOf(o.cfg.OfficeScope, handouts.Entries, person).String()
+		add := handouts.HandoutAction{Action: "add", Rows: map[string]int64{row: 0}, Receiver: person, Hamlet: "Hạ"}
+		testkit.Must(s.Act(t.Context(), "Hoa", id, add))
+		isSheet := func(ref string) bool { return ref == sheet }
+		check(t, o.erase("theo đơn", slices.DeleteFunc(o.mentionsOf(o.dossier(person)), isSheet)...))
+	}
+	eraseTyped(name)
+	o.wantMissed(1)
+	o.answer(1)
+	o.wantMissed(0)
+	eraseTyped("Hà Văn Xa") // Keeping it for her has decided nothing for him.
+	o.wantMissed(1)
+	o.answer(0)
+	o.wantMissed(0, sheet)
+	check(t, o.erase("theo đơn", sheet))
+	o.wantMissed(0)
 }

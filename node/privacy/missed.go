@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/people/duplicates"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/office/people/handouts"
 	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
 	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
@@ -41,7 +42,15 @@ type missedRecord struct {
 
 // isGuess reports whether only a person who reads the record can tell that it names the erased citizen.
 func (m missedRecord) isGuess() bool {
-	return m.copyOf != nil || m.bookEvent().Action == closedbooks.Reopen
+	return m.copyOf != nil || m.bookEvent().Action == closedbooks.Reopen || m.c.ID == handouts.Sheets
+}
+
+// keptItem is stored once an officer keeps the record. A signed sheet names many, so it is kept for one order only.
+func (m missedRecord) keptItem() string {
+	if m.c.ID == handouts.Sheets {
+		return keptPrefix + m.ID.String() + " " + m.order.String()
+	}
+	return keptPrefix + m.ref()
 }
 
 // missedCache follows the missed records, so that an ordinary save doesn't have its whole register read.
@@ -58,6 +67,9 @@ type missedCache struct {
 
 	books   memo.Mark[uint64]
 	reasons []missedRecord // for reopening a book
+
+	handouts memo.Mark[uint64]
+	sheets   []missedRecord
 
 	dossiers map[string]map[string]*erasedDossier // by collection and portal code
 
@@ -84,6 +96,11 @@ func (s *Service) missed() (all []missedRecord, err error) {
 		s.cache.reasons, err = s.uncomparedReasons()
 		return err
 	}))
+	revision = memo.Revision(s.cfg.Unfiltered, handouts.Entries, handouts.Sheets, erasures.Collection)
+	err = errors.Join(err, s.cache.handouts.Do(revision, func() (err error) {
+		s.cache.sheets, err = s.leftSheets()
+		return err
+	}))
 	if err != nil {
 		return nil, err
 	}
@@ -92,13 +109,18 @@ func (s *Service) missed() (all []missedRecord, err error) {
 	for _, m := range slices.Concat(s.cache.reasons, s.cache.relatives) {
 		records[m.ref()] = m
 	}
-	if err != nil || len(records) == 0 {
+	if err != nil || len(records)+len(s.cache.sheets) == 0 {
 		return nil, err
 	}
 	decided, err := s.requestItems()
+	for _, m := range s.cache.sheets {
+		if !decided[m.keptItem()] {
+			records[m.ref()] = m
+		}
+	}
 	for _, ref := range slices.Sorted(maps.Keys(records)) {
 		m := records[ref]
-		if m.requested = decided[ref]; m.requested || !decided[keptPrefix+ref] {
+		if m.requested = decided[ref]; m.requested || !decided[m.keptItem()] {
 			all = append(all, m)
 		}
 	}
@@ -299,7 +321,10 @@ func (s *Service) askAbout(r missedRecord) findings.Finding {
 	if r.isBookReason() {
 		f.Records, f.Question = []findings.Record{{Collection: r.of.Collection, ID: r.of.ID}}, missedReasonQuestion
 	}
+	keep := node.Text{VI: "Không có thông tin của người đó: giữ nguyên", EN: "It doesn't name her: keep it"}
 	switch {
+	case r.c.ID == handouts.Sheets:
+		f.Question, keep = leftSheetQuestion, node.Text{VI: "Giữ lại làm chứng từ", EN: "Keep it as a voucher"}
 	case r.copyOf != nil:
 		f.Question = r.copyOf.question()
 	case event.Action == closedbooks.Reopen:
@@ -312,7 +337,7 @@ func (s *Service) askAbout(r missedRecord) findings.Finding {
 	}
 	f.Choices = append(f.Choices, findings.Choice{
 		ID:   "keep",
-		Text: node.Text{VI: "Không có thông tin của người đó: giữ nguyên", EN: "It doesn't name her: keep it"},
+		Text: keep,
 		Check: func(ctx context.Context, _ route.Caller) error {
 			if r.Deleted {
 				return nil
@@ -324,7 +349,7 @@ func (s *Service) askAbout(r missedRecord) findings.Finding {
 			return err
 		},
 		Apply: func(ctx context.Context, caller route.Caller) error {
-			return s.saveItems(ctx, caller.Officer, []string{keptPrefix + r.ref()})
+			return s.saveItems(ctx, caller.Officer, []string{r.keptItem()})
 		},
 	})
 	return f
