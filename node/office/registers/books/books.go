@@ -5,6 +5,7 @@ package books
 import (
 	"cmp"
 	"context"
+	"slices"
 	"sync"
 	"time"
 
@@ -112,6 +113,11 @@ func (s *Service) decide(ctx context.Context, caller route.Caller, key closedboo
 		return err
 	}
 	if d.Action == closedbooks.Reopen {
+		isGiven := func(reason node.Text) bool { return reason.VI == event.Reason }
+		if all := reopeningReasons(c); all != nil && !slices.ContainsFunc(all, isGiven) {
+			return node.Errorf(node.Invalid, "Sổ này có thể có hồ sơ hạn chế, nên hãy chọn một lý do có sẵn.",
+				"this book may have restricted records, so choose one of the given reasons")
+		}
 		if d.Seen != "" {
 			if b, err = s.acceptAll(ctx, caller, c, b, d.Seen); err != nil {
 				return err
@@ -126,6 +132,20 @@ func (s *Service) decide(ctx context.Context, caller route.Caller, key closedboo
 		return err
 	}
 	return s.save(ctx, caller, b, event)
+}
+
+// reopeningReasons returns the only reasons for reopening a register's book, or nil if a leader types her own. A reason
+// belongs to no record and stays readable, so it must not be able to name a complainant.
+func reopeningReasons(c *schema.Collection) []node.Text {
+	if c.Secret == nil {
+		return nil
+	}
+	return []node.Text{
+		{VI: "Ghi bổ sung mục bị sót", EN: "An entry was forgotten"},
+		{VI: "Sửa các mục ghi sai", EN: "Entries need correcting"},
+		{VI: "Khóa nhầm sổ", EN: "The book was closed by mistake"},
+		{VI: "Lý do khác", EN: "Another reason"},
+	}
 }
 
 func (s *Service) reopen(

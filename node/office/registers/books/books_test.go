@@ -391,3 +391,13 @@ func TestChangesInSeveralClosedYearsAreFoundAfterAStart(t *testing.T) {
 		map[crdt.RecordID][]int{edited: {2023}, moved: {2023, 2025}, undated: {2023}, deleted: {2023}})
 	testkit.Equal(t, "the years on offer", box.page("copies").Years, []int{2023, 2025, 2026})
 }
+
+func TestAReasonForReopeningCannotNameAComplainant(t *testing.T) {
+	box, _ := newOffice(t)
+	box.Create("petitions", values{"NguoiGui": "Lò Thị Mẫu", "NoiDung": "Đơn", "NgayTiepNhan": lastYear})
+	box.closeBook("petitions")
+	reopen := BookDecision{Action: closedbooks.Reopen, Reason: "Sót đơn của bà Lò Thị Mẫu"}
+	testkit.Refused(t, "a typed reason", box.decide("petitions", reopen), node.Invalid)
+	reopen.Reason = box.page("petitions").Reasons[0].VI
+	testkit.Check(t, box.decide("petitions", reopen))
+}

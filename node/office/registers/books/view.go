@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/access"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/dossiers/cash"
@@ -38,6 +39,8 @@ type YearBook struct {
 	Next       int           `json:"next,omitempty" doc:"The offset of the next page."`
 
 	Uncollected int `json:"uncollected,omitempty" doc:"Ended, with a result that awaits the citizen."`
+
+	Reasons []node.Text `json:"reasons,omitempty" nullable:"false" doc:"If any, reopening takes one's Vietnamese."`
 
 	ChangesSeen string `json:"changes_seen,omitempty" doc:"Names the changes that she can confirm together."`
 
@@ -95,7 +98,7 @@ func (s *Service) read(ctx context.Context, caller route.Caller, key closedbooks
 		Title: formOf(c).Title.VI, Year: key.Year,
 		Over: key.Year < s.now().Year(), Leads: s.checkLeader(ctx, caller) == nil,
 		Total: len(found.entries), Unfinished: found.unfinished, Headings: r.form.Headings(),
-		Uncollected: found.uncollected,
+		Uncollected: found.uncollected, Reasons: reopeningReasons(c),
 	}
 	for _, column := range r.form.Columns {
 		r.Fields = append(r.Fields, column.Field)

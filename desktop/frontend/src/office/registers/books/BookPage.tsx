@@ -139,7 +139,13 @@ function Book({ register, year }: { register: string; year: number }) {
         )}
       </Loaded>
       {reopening && (
-        <ReasonDialog register={register} year={year} seen={book?.changes_seen} close={() => setReopening(false)} />
+        <ReasonDialog
+          register={register}
+          year={year}
+          seen={book?.changes_seen}
+          reasons={book?.reasons}
+          close={() => setReopening(false)}
+        />
       )}
     </Page>
   )

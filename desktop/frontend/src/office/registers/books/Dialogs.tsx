@@ -1,22 +1,29 @@
 // A leader's decisions about a book.
-import { TextInput } from '@mantine/core'
+import { NativeSelect, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { useApi, useWrite } from '../../../base/api/queries'
 import { useWords } from '../../../base/i18n'
 import { FormDialog } from '../../../base/ui/Form'
-import { type BookDecision, booksCalls } from './calls'
+import { type BookDecision, type YearBook, booksCalls } from './calls'
 import { booksFirstTexts } from './texts.first'
 
 type Props = { register: string; year: number; close: () => void }
+type ReasonProps = Props & { entry?: string; seen?: string | undefined; reasons?: YearBook['reasons'] }
 
 /** Unlocks an entry, or without one reopens the whole book, and with `seen` confirms its changes first. */
-export function ReasonDialog({ entry = '', seen, ...props }: Props & { entry?: string; seen?: string | undefined }) {
-  const { t } = useWords(booksFirstTexts)
+export function ReasonDialog({ entry = '', seen, reasons, ...props }: ReasonProps) {
+  const { t, label } = useWords(booksFirstTexts)
   const api = useApi(booksCalls)
   const send = (decision: BookDecision) => api.decideBook(props.register, props.year, decision)
   const decide = useWrite([], send, { onSuccess: props.close })
-  const [reason, setReason] = useState('')
+  const [reason, setReason] = useState(reasons?.[0]?.vi ?? '')
   const action = entry === '' ? 'reopen' : 'unlock'
+  const field = {
+    label: t('books.reason'),
+    value: reason,
+    onChange: (event: { currentTarget: { value: string } }) => setReason(event.currentTarget.value),
+    'data-autofocus': true,
+  }
   return (
     <FormDialog
       title={t('books.closed', { year: props.year })}
@@ -27,13 +34,11 @@ export function ReasonDialog({ entry = '', seen, ...props }: Props & { entry?: s
     >
       <p>{t(`books.${action}Hint`)}</p>
       {seen && <p>{t('books.confirmsToo')}</p>}
-      <TextInput
-        label={t('books.reason')}
-        description={t('books.reasonHint')}
-        value={reason}
-        onChange={(event) => setReason(event.currentTarget.value)}
-        data-autofocus
-      />
+      {reasons ? (
+        <NativeSelect {...field} data={reasons.map((one) => ({ value: one.vi, label: label(one) }))} />
+      ) : (
+        <TextInput {...field} description={t('books.reasonHint')} />
+      )}
     </FormDialog>
   )
 }

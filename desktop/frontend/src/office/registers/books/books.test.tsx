@@ -1,12 +1,14 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import type { Collection } from '../../../base/api/types'
 import { RecordActions } from '../../../feature/record/RecordActions'
 import { boat, boats, schema } from '../../../testkit/pack'
 import { draw, fakeApi } from '../../../testkit/render'
 import { BookPage } from './BookPage'
+import { ReasonDialog } from './Dialogs'
 import type { YearBook } from './calls'
+import type { FakeApi } from '../../../testkit/calls'
 
 const book: YearBook = {
   title: 'Sổ thử',
@@ -62,4 +64,15 @@ it('offers to delete only the entry that no closed book holds', async () => {
   await waitFor(() =>
     expect(screen.getAllByRole('listitem').map((li) => li.textContent)).toEqual(['locked', 'openViệc khác']),
   )
+})
+
+it('reopens a book that may have complaints with a given reason, and offers no typing', async () => {
+  const decideBook = vi.fn<FakeApi['decideBook']>(() => new Promise(() => undefined))
+  const reasons = [{ vi: 'Khóa nhầm sổ', en: 'Closed by mistake' }]
+  await draw(<ReasonDialog register="boats" year={2025} reasons={reasons} close={() => undefined} />, {
+    api: fakeApi({ decideBook }),
+  })
+  await userEvent.click(await screen.findByRole('button', { name: 'Mở lại sổ' }))
+  expect(screen.queryByRole('textbox')).toBeNull()
+  expect(decideBook.mock.calls[0]?.[2]).toMatchObject({ action: 'reopen', reason: 'Khóa nhầm sổ' })
 })
