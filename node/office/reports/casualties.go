@@ -2,8 +2,10 @@ package reports
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/text/units"
 	"github.com/vungxa/vungxa/node/office/reports/form"
 )
@@ -73,6 +75,25 @@ func topicsOf(f *form.Form) (all []topic) {
 		all = append(all, topicOf(in))
 	}
 	return all
+}
+
+// casualtyCells names the cells of the dead, the missing and the injured, so that a form's sender sees what the
+// headings have missed.
+func casualtyCells(f *form.Form) (lines []ReportText) {
+	for _, t := range []topic{topicDead, topicMissing, topicInjured} {
+		var names []string
+		for _, in := range f.Inputs(nil) {
+			if topicOf(in) == t && !slices.Contains(names, in.Name()) {
+				names = append(names, in.Name())
+			}
+		}
+		cells := node.Text{VI: "không có ô nào", EN: "no cell"}
+		if names != nil {
+			cells = node.Textf("%s", "%s", strings.Join(names, "; "))
+		}
+		lines = append(lines, ReportText(node.Textf("Số %s: %s", "The %s: %s", topicNames[t], cells)))
+	}
+	return lines
 }
 
 // some is the amount of words without a number, such as "vài người" (a few people): more than none, and less than one.

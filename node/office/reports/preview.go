@@ -24,6 +24,8 @@ type ReportTying struct {
 	From      string                `json:"from" doc:"The first day that the trial numbers count."`
 	To        string                `json:"to"`
 	Total     *ReportTrialTotal     `json:"total,omitempty"`
+
+	Casualties []ReportText `json:"casualties,omitempty" doc:"Which cells a disaster's toll would count."`
 }
 
 // ReportLine is a table, a row, a column or a single cell, with what it counts.
@@ -62,7 +64,7 @@ func (d *Desk) Try(ctx context.Context, o Order) (*ReportPage, error) {
 		return nil, err
 	}
 	out := &ReportTying{
-		Figures: trial.Figures(), Kept: t.kept,
+		Figures: trial.Figures(), Kept: t.kept, Casualties: casualtyCells(f),
 		From: cmp.Or(o.From, f.From, d.now().Format("2006-01")+"-01"),
 		To:   cmp.Or(o.To, f.To, d.now().Format(time.DateOnly)),
 	}

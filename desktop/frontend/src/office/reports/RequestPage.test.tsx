@@ -75,3 +75,17 @@ it('makes an office’s own form of an attachment, and asks no commune', async (
   expect(addOwnForm).toHaveBeenCalledWith({ workbook: btoa('book'), ties: [], title: 'Báo cáo', ...days, source })
   expect(screen.queryByLabelText('Hạn gửi')).toBeNull()
 })
+
+it('has the sender of a disaster’s form confirm which cells count as casualties', async () => {
+  const casualties = [{ vi: 'Số người mất tích: không có ô nào', en: 'The missing: no cell' }]
+  const storm = { ...page, report: { ...page.report, disaster: true }, tying: { ...page.tying, casualties } }
+  const api = fakeApi({
+    ...fakeDrafts().calls,
+    node: () => Promise.resolve({ ...nodeState, role: 'province' }),
+    previewReport: () => Promise.resolve(storm as ReportPage),
+  })
+  const { container } = await draw(<RequestPage />, { api })
+  await userEvent.upload(container.querySelector('input[type=file]') as HTMLElement, new File(['x'], 'bão.xlsx'))
+  await userEvent.click(await screen.findByRole('button', { name: 'Giao cho các xã' }))
+  expect((await screen.findByRole('dialog')).textContent).toContain('Số người mất tích: không có ô nào')
+})

@@ -99,7 +99,7 @@ type Typing = {
 }
 
 function Tying({ template, now, own: atOffice }: { template: Template; now: number; own: boolean }) {
-  const { t } = useWords(reportsTexts)
+  const { t, label } = useWords(reportsTexts)
   const joined = useJoined(!atOffice).data ?? []
   const [picked, setPicked] = useState<string>()
   // No draft keeps a file, so this one is continued when the same file is chosen again.
@@ -232,6 +232,14 @@ function Tying({ template, now, own: atOffice }: { template: Template; now: numb
             {...{ typing, set, draft }}
           >
             {error !== null && <ProblemNote error={error} />}
+            {(typing.disaster ?? page.report.disaster) && (
+              <Note tone="wait" title={t('totals.casualties')}>
+                {page.tying.casualties?.map((line) => (
+                  <p key={line.en}>{label(line)}</p>
+                ))}
+                <p>{t('totals.casualtiesHint')}</p>
+              </Note>
+            )}
             <AddedColumns lines={lines} choose={choose} />
           </Order>
         </aside>
