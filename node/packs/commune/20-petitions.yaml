@@ -186,7 +186,8 @@ collections:
          hint: {vi: Nếu để trống thì ghi tên bạn, en: "Left empty in a new record, it is you"}}
       - {id: 24, name: PhoiHop, label: {vi: Người phối hợp, en: Helping}, type: list, list: CanBo, max: 64, kind: set}
       - {id: 25, name: HanChe, label: {vi: Hạn chế người xem, en: Restricted}, type: bool, policy: max,
-         hint: {vi: Chỉ lãnh đạo và người được giao xử lý mới xem được, en: Only leaders and those named to work on it see it}}
+         hint: {vi: "Chỉ lãnh đạo và người được giao xử lý mới xem được. Biểu đã điền từ tệp kèm theo sẽ bị xóa hẳn.",
+           en: "Only leaders and those named to work on it see it. Forms filled in from its files are erased."}}
       - {id: 26, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
          hint: {vi: "Người này không đọc được nội dung trên trang của mình, nhưng có thể đoán là có việc qua số liệu",
            en: "This officer's pages don't show its text, but the numbers may suggest that it exists"}}

@@ -91,7 +91,8 @@ collections:
       - {id: 18, name: LyDo, label: {vi: Lý do, en: Reason}, type: text, max: 500,
          hint: {vi: "Khi gia hạn, tạm dừng, trả lại hoặc chuyển đi", en: "For extending, pausing, sending back or passing on"}}
       - {id: 19, name: HanChe, label: {vi: Hạn chế người xem, en: Restricted}, type: bool, policy: max,
-         hint: {vi: Chỉ lãnh đạo và người được giao xử lý mới xem được, en: Only leaders and those named to work on it see it}}
+         hint: {vi: "Chỉ lãnh đạo và người được giao xử lý mới xem được. Biểu đã điền từ tệp kèm theo sẽ bị xóa hẳn.",
+           en: "Only leaders and those named to work on it see it. Forms filled in from its files are erased."}}
       - {id: 20, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
          hint: {vi: "Người này không đọc được nội dung trên trang của mình, nhưng có thể đoán là có việc qua số liệu",
            en: "This officer's pages don't show its text, but the numbers may suggest that it exists"}}

@@ -86,7 +86,8 @@ collections:
       - {id: 22, name: GhiChu, label: {vi: Ghi chú, en: Note}, type: text, max: 500, search: true}
       - {id: 23, name: LyDo, label: {vi: Lý do, en: Reason}, type: text, max: 500}
       - {id: 24, name: HanChe, label: {vi: Hạn chế người xem, en: Restricted}, type: bool, policy: max,
-         hint: {vi: Chỉ lãnh đạo và người soạn mới xem được, en: Only leaders and the drafter see it}}
+         hint: {vi: "Chỉ lãnh đạo và người soạn mới xem được. Biểu đã điền từ tệp kèm theo sẽ bị xóa hẳn.",
+           en: "Only leaders and the drafter see it. Forms filled in from its files are erased."}}
       - {id: 25, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
          hint: {vi: "Người này không đọc được nội dung trên trang của mình, nhưng có thể đoán là có việc qua số liệu",
            en: "This officer's pages don't show its text, but the numbers may suggest that it exists"}}

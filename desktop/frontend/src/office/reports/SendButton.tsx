@@ -68,6 +68,7 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
           <Note tone="plain">{t('reports.running')}</Note>
         )}
         <p>{t(own ? 'reports.own.keepHint' : unsent ? 'relief.keepHint' : 'reports.sendHint')}</p>
+        {page.report.source && <p>{t('reports.own.goesWithSource')}</p>}
         {disaster && (
           <Checkbox
             label={t('reports.final')}

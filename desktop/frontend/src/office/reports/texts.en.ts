@@ -118,6 +118,7 @@ export default {
       trial: 'Numbers from {{from}} to {{to}}',
       keepHint:
         'This form isn’t sent to the province. Next, attach it to your reply or download it. You can still correct it.',
+      goesWithSource: 'If its record is restricted or erased, this form and its figures are erased for good.',
       download: 'Download the filled form',
       again: 'Correct the figures',
       attach: 'Attach to the reply',
@@ -383,6 +384,9 @@ export default {
     confirm: 'Which columns are added up?',
     confirmHint: 'The form is blank, so these are guesses from its headings and formats. Check each of them.',
     confirmDo: 'Confirm and send',
+    casualties: 'Only these cells count as casualties and raise alarms',
+    casualtiesHint:
+      'If there are others, name them “người chết”, “người mất tích” or “người bị thương”, and choose the file again.',
     proposed: 'As proposed',
     result: 'At present: {{result}}',
     way: {

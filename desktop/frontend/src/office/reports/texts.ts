@@ -95,6 +95,7 @@ export const reportsTexts = defineTexts({
       unconfirmed: 'Còn {{n}} mục chưa xác nhận. Bạn sẽ điền tay các ô của những mục này.',
       trial: 'Số từ {{from}} đến {{to}}',
       keepHint: 'Biểu này không gửi tỉnh. Chốt xong, bạn đính kèm vào văn bản trả lời hoặc tải về; vẫn sửa lại được.',
+      goesWithSource: 'Nếu hồ sơ kèm biểu bị hạn chế người xem hoặc bị xóa dữ liệu, biểu và số liệu cũng bị xóa hẳn.',
       download: 'Tải biểu đã điền',
       again: 'Sửa số liệu',
       attach: 'Đính kèm vào văn bản trả lời',
@@ -339,6 +340,9 @@ export const reportsTexts = defineTexts({
     confirm: 'Cột nào được cộng?',
     confirmHint: 'Biểu còn trống nên máy chỉ đoán theo tiêu đề và định dạng ô. Hãy kiểm tra từng dòng dưới đây.',
     confirmDo: 'Xác nhận và giao',
+    casualties: 'Chỉ những ô này được tính là thiệt hại về người và được cảnh báo',
+    casualtiesHint:
+      'Nếu còn ô khác, hãy ghi “người chết”, “người mất tích” hoặc “người bị thương” vào tên ô rồi chọn lại tệp.',
     proposed: 'Theo máy đề xuất',
     result: 'Hiện tại: {{result}}',
     way: {
