@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -59,7 +60,11 @@ func (d *Desk) Type(ctx context.Context, id string, typed form.Values, reset ...
 // TakeWorkbook saves into the draft the cells that were changed in an uploaded workbook. It returns a conflict if the
 // workbook seems to be for another period or in another unit.
 func (d *Desk) TakeWorkbook(ctx context.Context, id string, content []byte) error {
-	if err := d.edit(ctx, id, func(w *filling) error { return w.form.Mismatch(content, w.from, w.to) }); err != nil {
+	err := d.edit(ctx, id, func(w *filling) error {
+		earlier, err := d.earlier(ctx, w.report)
+		return cmp.Or(err, w.form.Mismatch(content, w.from, w.to, earlier != nil))
+	})
+	if err != nil {
 		return err
 	}
 	return d.TakeConfirmedWorkbook(ctx, id, content)

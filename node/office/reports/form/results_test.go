@@ -155,13 +155,13 @@ func TestAWorkbookForAnotherPeriodOrUnitIsQuestioned(t *testing.T) {
 		{"ha|", "Ha|5", false}, {"....", "12/2026", false}, {"Đơn vị tính: triệu", "ĐVT: Triệu", false},
 		{"....", "11/2026", true}, {"ĐỢT 2", "ĐỢT 1", true}, {"triệu ", "", true}, {"ha|", "sào|5", true},
 	} {
-		err := f.Mismatch(drawn(strings.Replace(sketch, c.old, c.new, 1)), "2026-12-01", "2026-12-31")
+		err := f.Mismatch(drawn(strings.Replace(sketch, c.old, c.new, 1)), "2026-12-01", "2026-12-31", false)
 		if (err != nil) != c.questioned || err != nil && node.CodeOf(err) != node.Conflict {
 			t.Errorf("%q for %q: %v", c.new, c.old, err)
 		}
 	}
 	f = asProposed(sampleForm("last-months-file"))
-	err := f.Mismatch(sampleForm("last-months-file-filled"), f.From, f.To)
+	err := f.Mismatch(sampleForm("last-months-file-filled"), f.From, f.To, false)
 	if !strings.Contains(fmt.Sprint(err), "30/11") {
 		t.Errorf("November's workbook: %v", err)
 	}
