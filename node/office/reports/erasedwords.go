@@ -3,6 +3,7 @@ package reports
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -185,6 +186,38 @@ func isErasedAs(text, erased string) bool {
 	fits := func(word, now string) bool { return word == now || erasedWord.MatchString(now) }
 	return text != erased && cellWord.ReplaceAllString(text, "*") == cellWord.ReplaceAllString(erased, "*") &&
 		slices.EqualFunc(cellWord.FindAllString(text, -1), cellWord.FindAllString(erased, -1), fits)
+}
+
+// doubledRows returns the name cells of a list's erased rows that another machine may have listed too, before it knew
+// them. Nothing may tie the two once the name is gone, so both count until an officer sends them, or only one.
+func (m *merged) doubledRows() (doubled []*mergedCell) {
+	names := filter(m.cells, func(c *mergedCell) bool {
+		return c.key.row.table != nil && c.ref.Col == c.key.row.table.NameColumn && m.byRef[c.ref] == c
+	})
+	for _, c := range filter(names, func(c *mergedCell) bool { return strings.Contains(m.values[c.ref], "*") }) {
+		if slices.ContainsFunc(names, func(other *mergedCell) bool {
+			hasBoth := func(v *revision) bool { return v.value(c.key) != "" && v.value(other.key) != "" }
+			return other.key.row.table == c.key.row.table && !slices.ContainsFunc(m.history, hasBoth) &&
+				isErasedAs(nameKey(m.values[other.ref]), nameKey(m.values[c.ref]))
+		}) {
+			doubled = append(doubled, c)
+		}
+	}
+	return doubled
+}
+
+// setDoubledRows points out only the erased rows, since the other row would tell whose they were.
+func (p *ReportPage) setDoubledRows(m *merged) {
+	doubled := m.doubledRows()
+	for _, c := range doubled {
+		p.Findings = append(p.Findings, ReportFinding{c.ref.String(), m.values[c.ref], ReportText{
+			VI: "dòng đã xóa tên này có thể trùng với một dòng do máy khác ghi; nếu trùng, hãy bỏ dòng kia",
+			EN: "another machine may have listed this erased row too; if so, remove the other row",
+		}})
+	}
+	if len(doubled) > 0 {
+		p.Footnotes = append(p.Footnotes, fmt.Sprintf("Số liệu gồm %d dòng đã xóa tên có thể bị tính trùng.", len(doubled)))
+	}
 }
 
 // followAnswers takes the words that orders have erased from answers out of this machine's drafts too.

@@ -105,3 +105,37 @@ func TestAMergedListKeepsItsRowsAndTotalWhenItsNamesAreErased(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOfficeIsAskedAboutAnErasedRowThatAnotherMachineMayHaveListed(t *testing.T) {
+	for _, c := range []struct {
+		name, listed, settled, want string
+		asks                        bool
+	}{
+		{"she is listed again", "Lò Thị Mẫu", "B3=|D3=", "D6=4", true},
+		{"it is somebody else", "Vi Văn Bên", "", "D6=8", true},
+		{"the name can't be hers", "Vi Bên", "", "D6=8", false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newApart(t)
+			w.ask(must(stock.Bytes(strings.Replace(departmentForm, "|1|||\n", "|1|||\n|2|||\n|3|||\n", 1))), false)
+			w.play("a B3=Lò Thị Mẫu|D3=4")
+			w.erase(w.a, w.nameIn("B3", "Lò Thị Mẫu"))
+			w.play("b B3=" + c.listed + "|D3=4, meet")
+			wantAsked := func(want bool) {
+				t.Helper()
+				page, questions := w.page(w.b), must(w.b.Findings(w.b.node)(t.Context()))
+				if asked := len(questions) == 1; asked != want || (len(page.Findings) == 1) != want {
+					t.Errorf("the inbox has %v and the page %v, want a question: %t", questions, page.Findings, want)
+				}
+				if said := fmt.Sprint(page.Findings, page.Footnotes); strings.Contains(said, c.listed) {
+					t.Errorf("%s tells whose name was erased", said)
+				}
+			}
+			wantAsked(c.asks)
+			w.enter(w.b, c.settled)
+			w.play("b, meet")
+			wantAsked(false)
+			w.shows(w.page(w.a), c.want)
+		})
+	}
+}

@@ -110,7 +110,7 @@ func (d *Desk) questionAboutCells(ctx context.Context, r *report, withList bool)
 				"“%s” is closed, but the households have further dead or missing people. Send it again.", r.title), nil
 		}
 	}
-	if err != nil || !slices.ContainsFunc(m.cells, (*mergedCell).disputed) {
+	if err != nil || !slices.ContainsFunc(m.cells, (*mergedCell).disputed) && m.doubledRows() == nil {
 		return none, err
 	}
 	return node.Textf(

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"time"
@@ -8,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/office/reports/form"
 )
 
@@ -38,6 +40,55 @@ func (p *ReportPage) shortfalls() (lines []string) {
 		lines = append(lines, "Chưa nhập danh sách hồ sơ cho đủ kỳ: "+strings.Join(short, ", ")+".")
 	}
 	return lines
+}
+
+// endedBefore returns the last day of a report's period as it is shown, or "" unless a moment is on a later day.
+func (r *report) endedBefore(at time.Time) string {
+	last, err := time.Parse(time.DateOnly, r.to)
+	if err != nil || r.disaster || at.Format(time.DateOnly) <= r.to {
+		return ""
+	}
+	return last.Format(form.DayLayout)
+}
+
+// notePeoplesDay says what the counts of people cover in a report that was drawn up after its period. The list of
+// residents doesn't know who lived here on an earlier day.
+func (d *Desk) notePeoplesDay(ctx context.Context, r *report, page *ReportPage) error {
+	at := d.at(page.Report.SentMS)
+	if page.Editing {
+		at = d.now()
+	}
+	last := r.endedBefore(at)
+	if last == "" {
+		return nil
+	}
+	f, err := d.form(ctx, r)
+	if err != nil {
+		return err
+	}
+	key := fmt.Sprintf("%p %s %s %s", d.Pack(), r.template, r.marks, r.ties)
+	counts, err := cached(&d.kept, "people", key, func() (bool, error) {
+		plan, err := d.plan(r, f)
+		return err == nil && plan.CountsPeople(), err
+	})
+	if counts {
+		page.Footnotes = append(page.Footnotes,
+			"Số hộ, số người do chương trình đếm là số của ngày xã lập báo cáo, không phải của ngày "+last+".")
+	}
+	return err
+}
+
+// peopleOfToday asks the officer about the first cell that counts today's people for a period that has ended.
+func (w *filling) peopleOfToday(now time.Time) []ReportFinding {
+	for _, in := range w.inputs {
+		if last := w.endedBefore(now); last != "" && w.cells[in.Ref].Origin == fromRegister &&
+			w.plan.Of(in.Ref).CountsPeople() {
+			return []ReportFinding{{in.Ref.String(), in.Name(), ReportText(node.Textf(
+				"các ô đếm hộ, đếm người là số của hôm nay; hãy sửa nếu số của ngày %s khác",
+				"the cells of households and people have today's numbers; correct them if those of %s differ", last))}}
+		}
+	}
+	return nil
 }
 
 // legendOf explains ≥ in a workbook that has it, in the words of the page.

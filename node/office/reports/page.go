@@ -186,13 +186,21 @@ func (p *ReportPage) Workbook() ([]byte, error) {
 		return nil, &node.Error{Code: node.TooLarge, Message: node.Text(*p.NoTotal)}
 	}
 	p.book.SetFootnotes(slices.Concat(p.Footnotes, legendOf(p.book)))
+	p.book.SetPeriod(p.Report.From, p.Report.To)
 	return p.book.Bytes()
 }
 
 // Open returns a report's page. An office sees its draft or else its merged answers; a province sees the total, or the
 // commune with the given code. sending, unless it is 0, selects an answer, counted from 1.
 func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*ReportPage, error) {
-	page, err := d.open(ctx, id, commune, sending)
+	r, err := d.find(id)
+	if err != nil {
+		return nil, err
+	}
+	page, err := d.open(ctx, r, commune, sending)
+	if err == nil {
+		err = d.notePeoplesDay(ctx, r, page)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -203,11 +211,7 @@ func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*Repo
 	return page, err
 }
 
-func (d *Desk) open(ctx context.Context, id, commune string, sending int) (*ReportPage, error) {
-	r, err := d.find(id)
-	if err != nil {
-		return nil, err
-	}
+func (d *Desk) open(ctx context.Context, r *report, commune string, sending int) (_ *ReportPage, err error) {
 	switch {
 	case d.Centre && commune == "":
 		return d.nationalPage(ctx, r)
@@ -316,6 +320,8 @@ func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 	page.RecordsBegin = w.recordsBegin
 	page.setUnknown(lacking)
 	page.Findings = append(page.Findings, w.outliers()...)
+	page.Findings = append(page.Findings, w.peopleOfToday(d.now())...)
+	page.setDoubledRows(w.sent)
 	page.setDifferences(w.differences())
 	for _, in := range w.inputs {
 		now, _ := form.ParseNumber(w.values[in.Ref])
@@ -336,6 +342,7 @@ func (d *Desk) mergedPage(
 	}
 	_, name := p.commune(d.Pack())
 	page.Merged = m.combinesAnswers()
+	page.setDoubledRows(m)
 	page.setDifferences(m.differences(name))
 	return page, d.setOwnRanges(page, m.form, m.values, m.ranges())
 }

@@ -122,3 +122,24 @@ func TestTheProvinceTiesCellsToPeopleWhomItCannotRead(t *testing.T) {
 	w.play("a, meet")
 	w.shows(w.page(w.hub), "B3=1")
 }
+
+func TestACountOfPeopleSaysThatItIsNotOfAPastPeriodsEnd(t *testing.T) {
+	for to, isPast := range map[string]bool{"2026-09-30": true, "2027-12-31": false} {
+		t.Run(to, func(t *testing.T) {
+			w := newApart(t)
+			w.askForTheOld("2026-09-01", to)
+			w.a.live(80, 81)
+			draft := w.page(w.a)
+			if (len(draft.Findings) == 1) != isPast {
+				t.Errorf("before sending she is told %v", draft.Findings)
+			}
+			w.play("a, meet")
+			ofCommune := must(w.hub.Open(t.Context(), w.id, communeCode, 0))
+			for i, page := range []*reports.ReportPage{draft, w.page(w.a), ofCommune, w.page(w.hub)} {
+				if strings.Contains(strings.Join(page.Footnotes, ""), "30/09/2026") != isPast {
+					t.Errorf("page %d has the footnotes %q", i, page.Footnotes)
+				}
+			}
+		})
+	}
+}
