@@ -114,6 +114,7 @@ type jobsOffice struct {
 	folder    string
 	others    []*process // of the other machines
 	server    *place
+	centre    *place
 	formsSent int
 	slips     []string
 	noted     map[string]string // what answers have named, for later requests
@@ -121,7 +122,7 @@ type jobsOffice struct {
 }
 
 func newJobsOffice(t *testing.T, size int) *jobsOffice {
-	o := &jobsOffice{whole: t, folder: t.TempDir(), noted: map[string]string{}}
+	o := &jobsOffice{whole: t, folder: t.TempDir(), centre: &place{}, noted: map[string]string{}}
 	o.jobsData = newJobsData(rand.New(rand.NewPCG(chance(t).Uint64(), uint64(size))), size)
 	o.measuredOffice = newMeasuredOffice(t, o.folder, "--shared")
 	o.flags, o.server = []string{"--network", testkit.Loopback()}, &place{dir: filepath.Join(o.folder, "province")}

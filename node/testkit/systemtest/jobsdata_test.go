@@ -121,6 +121,37 @@ func (d *jobsData) meetings(rows int) []byte {
 	})
 }
 
+func (d *jobsData) documents(rows int) []byte {
+	return listOf("SoVanBan;CoQuan;TrichYeu;NgayDen;Han;NgayXong", rows, func(n int) []string {
+		received, due, ended := d.work(jobsDays)
+		return []string{
+			fmt.Sprintf("%d/UBND", n+1), usually(d, "UBND tỉnh", "Sở Nội vụ", "Sở Tư pháp"), d.subject(),
+			d.written(received), d.written(due), d.written(ended),
+		}
+	})
+}
+
+func (d *jobsData) copies(rows int) []byte {
+	return listOf("SoChungThuc;NgayChungThuc;NguoiYeuCau;GiayTo;SoTrang;SoBan;Phi", rows, func(n int) []string {
+		certified, _, _ := d.work(usually(d, jobsDays, 30))
+		count := 1 + d.IntN(5)
+		return []string{
+			fmt.Sprintf("%d/%d", n+1, certified.Year()), d.written(certified), d.untidy(d.person().Name), "Căn cước", "1",
+			fmt.Sprint(count), fmt.Sprint(2000 * count),
+		}
+	})
+}
+
+// legalWords strings the names of procedures together, up to a number of words.
+func (d *jobsData) legalWords(count int) string {
+	procedures := testkit.Must(packs.Commune()).CodeLists["ThuTuc"].Items
+	var words []string
+	for len(words) < count {
+		words = append(words, strings.Fields(procedures[d.IntN(len(procedures))].Label.VI+".")...)
+	}
+	return strings.Join(words[:count], " ")
+}
+
 // portalLists returns two of the portal's lists. The later one has further rows, and the endings of the earlier's.
 func (d *jobsData) portalLists(rows int) (earlier, later []byte) {
 	const headings = "Số hồ sơ;Tên thủ tục hành chính;Chủ hồ sơ;Ngày tiếp nhận;Ngày hẹn trả;Ngày kết thúc xử lý;" +

@@ -41,6 +41,10 @@ const (
 	petitionsShare = 5
 	meetingsShare  = 1
 	formsShare     = 2
+	documentsShare = 3
+	copiesShare    = 3
+	scansShare     = 1
+	articlesShare  = 30 // These aren't records.
 )
 
 func asJSON(value any) string { return string(testkit.Must(json.Marshal(value))) }
@@ -60,11 +64,21 @@ func (o *jobsOffice) jobs() []job {
 		ask(f(`POST collections/residents/records {"values": {"HoTen": %q, "NgaySinh": "19%d-04-03"}}`,
 			o.person().Name, 50+o.IntN(50)), `"id"`, "GET inbox/counts", anything)()
 	}
+	daysAgo := func(days int) string { return o.now.AddDate(0, 0, -days).Format(time.DateOnly) }
+	figures := f(`"figures": ["dossiers.received"], "threshold": 5, "from": "%d-01", "to": "%[1]d-12"`, year)
+	directive := func(units string) string {
+		return f(`POST directives {"text": "Giảm trễ hẹn", "owner": "Chủ tịch", "deadline": "%d-12-31", "units": [%s], `+
+			`"aims": [{"figure": "dossiers.on_time", "target": 95}]}`, year+3, units)
+	}
 	return []job{
 		{"Import dossiers", grows | needed, func() { o.importRows("dossiers", dossiersShare, o.dossiers) }},
 		{"Import petitions and meetings", grows | needed, func() {
 			o.importRows("petitions", petitionsShare, o.petitions)
 			o.importRows("meetings", meetingsShare, o.meetings)
+		}},
+		{"Import documents and certified copies", grows | needed, func() {
+			o.importRows("documents", documentsShare, o.documents)
+			o.importRows("copies", copiesShare, o.copies)
 		}},
 		{"Import the list of households", grows | needed, func() {
 			o.importPeople(func(w io.Writer) error { return sampletest.WriteHouseholds(w, o.people, sampletest.Numbered) })
@@ -87,18 +101,36 @@ func (o *jobsOffice) jobs() []job {
 			ask("GET today", `"tasks":\[\{`, "GET inbox/counts", anything)()
 		})},
 		{"20 new residents, each with the inbox", fixed, repeated(20, addResident)},
+		{"20 dossiers, from reception to hand-over", fixed, repeated(20, o.serveCitizen)},
+		{"20 documents, numbered and answered", fixed, o.numberDocuments},
+		{"20 certified copies, each with the day's cash", fixed, repeated(20, ask(
+			`POST collections/copies/records {"values": {"NguoiYeuCau": "Lò Văn Mới", "GiayTo": "Căn cước", "SoTrang": 1, `+
+				`"SoBan": 2, "Phi": 4000}}`, `"SoChungThuc":"\d`, f("GET cash?from=%s&to=%[1]s", today), someTotal))},
+		{"A month's cash", grows, ask(f("GET cash?from=%s&to=%s", daysAgo(31), daysAgo(1)), someTotal)},
+		{"Attach scans", grows | needed, func() { o.attachScans(o.share(scansShare)) }},
+		{"20 more scans", fixed, func() { o.attachScans(20) }},
+		{"Add texts of law", grows | needed, o.addLaws},
+		{"20 questions to the law", grows, repeated(20, o.askLaw)},
+		{"20 petitions' suggestions", fixed, repeated(20, func() {
+			ask(`POST suggestions/petition {"values": {"NoiDung": `+asJSON(o.subject())+"}}", `"fields":`,
+				`POST suggestions/accents {"text": "duong sat lo"}`, "đường")()
+		})},
+		{"Hand over an officer's work", grows, o.handOver},
 		{"20 lists", fixed, repeated(10, ask(dossiers+`search {"limit": 50}`, someItems,
 			dossiers+`search {"limit": 20, "overdue": true}`, someItems))},
 		{"20 searches", fixed, repeated(20, func() {
 			ask(f(`POST find {"q": %q, "limit": 5}`, o.person().Name), someItems)()
 		})},
 		{"Duplicates", grows, ask("GET duplicates", `"pairs":\[\{`)},
+		{"5 births, added to their households", grows, repeated(5, o.recordBirth)},
 		{"Who is owed a pension", grows, ask("GET benefits", `"findings":\[\{`)},
 		{"A question", grows, ask(`POST questions {"q": "bao nhiêu hồ sơ quá hạn"}`, `"readings":\[\{`)},
 		{"A year's figures", grows, ask(f("GET overview/sets/operations?period=%d", year), aNumber,
 			f("GET figures/dossiers.on_time?period=%d&by=officer", year), aNumber)},
 		{"A leader's overview", grows, ask("GET overview/overdue", someTotal, "GET overview/urgent", anything,
 			"GET overview/findings", `"findings":`, "GET overview/approvals", anything)},
+		{"A directive", grows, ask(directive(""), `"before":\{`, "GET directives?limit=20", `"effects":\[\{`)},
+		{"The notice board", grows, ask("POST posters/figures {"+figures+"}", `"rows":\[\{`)},
 		{"A year's report", grows, ask(f("GET reports/dossiers_%d-01-01_%[1]d-12-31/workbook", year), aWorkbook)},
 		{"A department's workbook", grows, ask(
 			f(`POST own-forms {"title": "Biểu của sở", "workbook": %s, %s}`, workbook, period), `"id":"(?P<form>[\w-]+)"`,
@@ -126,10 +158,21 @@ func (o *jobsOffice) jobs() []job {
 			ask("GET collections/dossiers/records/<dossier>/person/holdings", `"records":\[\{`)},
 		{"Erase a dossier", grows, o.erase},
 		{"Restrict 20 petitions", grows, o.restrict},
+		{"The audit log and the access log", fixed, ask("GET office/acts", someTotal, "GET access", `"lines":\[\{`,
+			"GET access/check", `"lines":[1-9]`)},
+		{"What a lost machine held", grows, ask("GET machines/<device>/holdings", `"people":[1-9]`)},
+		{"Leave with all data", grows, func() {
+			o.command("were written to", "rescue", "--all", filepath.Join(o.folder, "all.zip"), "--dir", o.dir,
+				"--password-stdin")
+		}},
 		{"Verify", grows, func() { o.restart(); o.command(`Read [1-9]`, "verify", "--dir", o.dir, "--password-stdin") }},
 		{"Back up", grows | needed, func() {
 			o.restart()
 			o.command("Backed up", "backup", "--dir", o.dir, "--to", backups)
+		}},
+		{"Repair", grows, func() { o.repair(backups) }},
+		{"Change the data key", grows, func() {
+			o.command("A password opens", "keys", "rotate", "--drop", "--dir", o.copied(), "--password-stdin")
 		}},
 		{"Restore", grows, func() {
 			o.command("Restored", "restore", "--from", backups, "--dir", restored.dir, "--password-stdin")
@@ -173,6 +216,23 @@ func (o *jobsOffice) jobs() []job {
 		{"The disaster's report", grows, ask("GET reports/<storm>", `"blocks":\[\{`,
 			"GET reports/<storm>/households", `"households":\[\{`)},
 		{"A notice and a question to the hamlets", fixed, o.askHamlets},
+		{"A province's rule and directive", fixed, func() {
+			o.requestsAt(o.server, f(`POST province/rules {"kind": "copy_fees", "from": %q, "basis": "QĐ 12", `+
+				`"values": {"TrangDau": 3000, "TrangSau": 1000}}`, today), `"id"`, directive(`"01290"`), `"id"`)()
+			o.awaitAnswer("GET rules", "QĐ 12", 1)
+			o.awaitAnswer("GET directives?limit=20", `"province_directives"`, 1)
+		}},
+		{"Open data", grows, o.requestsAt(o.server,
+			`POST open-data/preview {"licence": "CC-BY-4.0", `+figures+"}", `"digest":"(?P<digest>\w+)"`,
+			`POST open-data/publications {"digest": "<digest>", "choice": {"licence": "CC-BY-4.0", `+figures+"}}",
+			`"publications":\[\{`)},
+		{"Back up a province", grows, func() {
+			o.command("Backed up", "backup", "--dir", o.server.dir, "--to", o.t.TempDir())
+		}},
+		{"The centre's first figures", grows | needed, func() { o.joinCentre(year) }},
+		{"A total for the centre", grows, func() { o.nationalReport(workbook, period) }},
+		{"Make a release", fixed | needed, o.makeRelease},
+		{"Take an update", fixed, o.takeUpdate},
 	}
 }
 
@@ -334,9 +394,13 @@ func (o *jobsOffice) printSlips() {
 
 // awaitAnswer repeats a request, whenever the nodes are quiet, until its answer has a pattern so many times.
 func (o *jobsOffice) awaitAnswer(request, pattern string, times int) {
+	o.awaitAnswerAt(o.place, request, pattern, times)
+}
+
+func (o *jobsOffice) awaitAnswerAt(at *place, request, pattern string, times int) {
 	eventually(o.t, pattern, func() error {
 		o.timeOnceQuiet()
-		if answer := o.ask(o.place, request, anything); len(regexp.MustCompile(pattern).FindAll(answer, -1)) < times {
+		if answer := o.ask(at, request, anything); len(regexp.MustCompile(pattern).FindAll(answer, -1)) < times {
 			return fmt.Errorf("the answer is %.500s", answer)
 		}
 		return nil
