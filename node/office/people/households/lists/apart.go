@@ -48,7 +48,7 @@ func (s *Service) importedApart(ctx context.Context) ([]findings.Finding, error)
 		if err := p.loadHouseholds(); err != nil {
 			return nil, err
 		}
-		finder := &doubleFinder{p, copies, map[households.ID]crdt.Device{}}
+		finder := &doubleFinder{p, copies, s.compared[households.Residents].devices}
 		doubles, err := finder.find(ctx)
 		return s.questions(finder, doubles), err
 	})

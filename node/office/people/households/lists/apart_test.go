@@ -338,3 +338,17 @@ func TestTheInboxReadsOnlyTheResidentWhoHasChanged(t *testing.T) {
 		t.Errorf("it asks %+v, want %+v", kept, want)
 	}
 }
+
+func TestTheInboxRemembersWhichMachinesCreatedTheDoubles(t *testing.T) {
+	const doubles = 40
+	rows := heading
+	for year := 1960; year < 1960+doubles; year++ {
+		rows += fmt.Sprintf("Lò Văn Inh|Chủ hộ|%d||Đông\n", year)
+	}
+	a, _, _ := importApart(t, rows, rows+inNaCa)
+	a.wantQuestions("lists_apart")
+	a.Create(households.Residents, map[string]any{"HoTen": "Ma Thị Mới", "NamSinh": int64(2026)})
+	if reads := a.Reads(func() { a.wantQuestions("lists_apart") }); reads >= doubles {
+		t.Errorf("the inbox takes %d reads after one save, with %d doubles", reads, doubles)
+	}
+}

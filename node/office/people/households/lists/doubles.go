@@ -87,14 +87,17 @@ func (f *doubleFinder) alike() (all []double) {
 	for _, a := range f.residents.live {
 		for _, key := range a.searchKeys() {
 			for _, b := range index[key][:min(len(index[key]), maxNamesakes)] {
-				if evidence(&a.person, &b.person) > 0 || a.key == b.key && a.born == b.born && hasDay(a.born) {
+				if a != b && (evidence(&a.person, &b.person) > 0 || a.key == b.key && a.born == b.born && hasDay(a.born)) {
 					add(a, b)
 				}
 			}
 		}
+		if !a.isHead {
+			continue
+		}
 		// Heads of one name are compared within a hamlet, and across hamlets if they were born in one year.
 		for _, namesakes := range [][2]string{{a.key, a.hamletToday}, {a.key, "born " + a.born.Year()}} {
-			if !a.isHead || namesakes[1] == "born " || len(heads[namesakes]) == maxNamesakes {
+			if namesakes[1] == "born " || len(heads[namesakes]) == maxNamesakes {
 				continue
 			}
 			for _, b := range heads[namesakes] {

@@ -49,10 +49,13 @@ func hasDay(born households.Born) bool {
 }
 
 // candidates finds records by identity number, and by name and year.
-type candidates map[string][]*record
+type candidates map[searchKey][]*record
+
+// searchKey is a name's key with a year, or an identity number.
+type searchKey struct{ text, year string }
 
 func indexOf(records []*record) candidates {
-	index := candidates{}
+	index := make(candidates, 2*len(records))
 	for _, s := range records {
 		for _, key := range s.searchKeys() {
 			index[key] = append(index[key], s)
@@ -61,11 +64,12 @@ func indexOf(records []*record) candidates {
 	return index
 }
 
-func (p *person) searchKeys() []string {
+func (p *person) searchKeys() []searchKey {
+	keys := []searchKey{{p.key, p.born.Year()}, {text: p.number}}
 	if p.number == "" {
-		return []string{p.key + p.born.Year()}
+		return keys[:1]
 	}
-	return []string{p.key + p.born.Year(), p.number}
+	return keys
 }
 
 // maxNamesakes bounds the work for a list in which thousands of rows are alike.
@@ -251,9 +255,10 @@ func (p *planner) matchResidents() {
 				moved = append(moved, claim{r, s, score})
 			}
 		}
-		if r.number != "" && len(index[r.number]) > 0 && evidence(&r.person, &index[r.number][0].person) == 0 {
+		holders := index[searchKey{text: r.number}]
+		if r.number != "" && len(holders) > 0 && evidence(&r.person, &holders[0].person) == 0 {
 			r.remark(new(node.Textf("Số định danh này đang ghi cho người khác: %s.",
-				"This identity number is recorded for somebody else: %s.", index[r.number][0].name)))
+				"This identity number is recorded for somebody else: %s.", holders[0].name)))
 		}
 	}
 	settle(moved)

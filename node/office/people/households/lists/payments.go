@@ -57,7 +57,7 @@ func (p *planner) newPaymentLine(r *row) ComparedLine {
 
 // matchPayments matches rows with payments of their kind. Of two namesakes, a row is the one who is still paid.
 func (p *planner) matchPayments(payments *register) {
-	byPayee := candidates{}
+	byPayee := map[string][]*record{}
 	for _, s := range payments.live {
 		if number := paymentOf(s).PayeeNumber; number != "" {
 			byPayee[number+s.key] = append(byPayee[number+s.key], s)

@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 
@@ -10,7 +11,6 @@ import (
 	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
-	"github.com/vungxa/vungxa/node/records/views/derived"
 )
 
 // record is a stored household, resident, review or payment, with what matching needs of it.
@@ -65,16 +65,19 @@ type register struct {
 }
 
 func (p *planner) load(collection string) (*register, error) {
-	in := &register{collection: collection, byID: map[households.ID]*record{}}
+	in := &register{collection: collection}
 	c, _ := p.pack.Collection(collection)
 	stored := cmp.Or(p.kept[collection], &storedRecords{})
 	if err := stored.update(p.engine, c, p.scope); err != nil {
-		stored.byID = nil
+		stored.devices = nil
 		return nil, err
 	}
 	var deleted []*record
-	for _, id := range derived.InOrder(stored.byID) {
-		s := new(*stored.byID[id]) // Matching changes it.
+	copies := make([]record, len(stored.all)) // Matching changes them.
+	in.byID, in.live = make(map[households.ID]*record, len(copies)), make([]*record, 0, len(copies))
+	for i, original := range stored.all {
+		s := &copies[i]
+		*s = *original
 		s.hamletToday = p.successor(s.hamlet)
 		if p.merged.Whereabouts(s.id) == s.id { // A record that was merged away still shows which households are one.
 			s.household = p.merged.Home(s.household)
@@ -95,19 +98,29 @@ func (p *planner) load(collection string) (*register, error) {
 // storedRecords has a collection's records as of one revision.
 type storedRecords struct {
 	revision uint64
-	byID     map[households.ID]*record // nil until they are read
+	all      []*record                     // in the order of their IDs
+	devices  map[households.ID]crdt.Device // that created them, as far as they were needed; nil until all are read
 }
 
 // update reads the records that have changed, and at first all of them.
 func (r *storedRecords) update(from *engine.Engine, c *schema.Collection, scope crdt.Scope) error {
-	add := func(held engine.Held) { r.byID[held.ID] = recordOf(c.ID, held) }
+	find := func(id households.ID) (int, bool) {
+		return slices.BinarySearchFunc(r.all, id[:], func(s *record, id []byte) int { return bytes.Compare(s.id[:], id) })
+	}
+	add := func(held engine.Held) {
+		at, _ := find(held.ID)
+		r.all = slices.Insert(r.all, at, recordOf(c.ID, held))
+	}
 	changed, now, known := from.ChangedSince(c.ID, r.revision)
-	if r.revision = now; r.byID == nil || !known {
-		r.byID = map[households.ID]*record{}
+	if r.revision = now; r.devices == nil || !known {
+		r.all, r.devices = nil, map[households.ID]crdt.Device{}
 		return from.EachHeld(c, scope, add)
 	}
 	for _, id := range changed {
-		delete(r.byID, id)
+		if at, found := find(id); found {
+			r.all = slices.Delete(r.all, at, at+1)
+		}
+		delete(r.devices, id)
 		if held, err := from.GetHeld(c, id); err == nil && cmp.Or(scope, held.Scope) == held.Scope {
 			add(held)
 		} else if err != nil && node.CodeOf(err) != node.NotFound {
