@@ -84,6 +84,17 @@ func TestOneMoreFormCostsTheSameReadsHoweverManyThereAre(t *testing.T) {
 	}
 }
 
+func TestFollowingBuildsNoChainOfAnUnchangedForm(t *testing.T) {
+	allocations := func(count int) float64 {
+		s := newStormNight(t, count)
+		return testing.AllocsPerRun(20, func() { testkit.Check(t, s.box.Follow(t.Context())) })
+	}
+	const count = 50
+	if few, many := allocations(count), allocations(2*count); many > few+count/2 {
+		t.Errorf("a pass makes %.0f allocations, and %.0f with %d more forms", few, many, count)
+	}
+}
+
 func TestGroupingFormsByHamletCopiesEachOnce(t *testing.T) {
 	const count = 2000
 	x := index{pack: testkit.Pack(t), rows: map[crdt.RecordID]row{}}

@@ -37,13 +37,14 @@ func (s *Service) Follow(ctx context.Context) error {
 	erased, err := s.Erasures.Ordered(SettledReason) // Tidying up takes no later correction with it.
 	hasChanged := s.changesUntil(now)
 	var due []crdt.RecordID
-	for _, first := range x.firsts() {
+	isOrdered := func(r row) bool { return erased[r.ID] || erased[r.Record] || erased[r.Own] }
+	for _, first := range x.firsts(func(r row) bool { return hasChanged(r) || isOrdered(r) }) {
 		chain := x.chain(first)
 		if !slices.ContainsFunc(chain, func(r row) bool { return !r.Erased }) {
 			continue
 		}
-		goes := slices.ContainsFunc(chain, func(r row) bool { return erased[r.ID] || erased[r.Record] || erased[r.Own] })
-		if !goes && slices.ContainsFunc(chain, hasChanged) {
+		goes := slices.ContainsFunc(chain, isOrdered)
+		if !goes {
 			restricted, failed := s.followChain(ctx, x, chain)
 			goes, err = restricted, errors.Join(err, failed)
 		}

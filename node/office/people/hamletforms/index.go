@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"hash/crc32"
+	"maps"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -181,9 +182,15 @@ func (x index) chain(r row) []row {
 	return x.chains[key]
 }
 
-// firsts returns one form of each chain.
-func (x index) firsts() []row {
-	return x.where(func(r row) bool { return !r.isCorrection() || x.chain(r)[0].ID == r.ID })
+// firsts returns one form of each chain that has a wanted one.
+func (x index) firsts(wanted func(row) bool) []row {
+	ids := map[crdt.RecordID]bool{}
+	for _, r := range x.rows {
+		if wanted(r) {
+			ids[x.chain(r)[0].ID] = true
+		}
+	}
+	return x.inOrder(slices.Collect(maps.Keys(ids)))
 }
 
 func (x index) isReplaced(r row) bool {

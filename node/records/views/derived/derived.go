@@ -151,8 +151,8 @@ func Table[T any](
 	type table = map[crdt.RecordID]T
 	return Follow(c, key, collections, func(earlier *table, changed []crdt.RecordID) (table, error) {
 		next := table{}
-		if earlier != nil {
-			maps.Copy(next, *earlier)
+		if earlier != nil && *earlier != nil {
+			next = maps.Clone(*earlier)
 		}
 		for _, id := range changed {
 			delete(next, id)
