@@ -51,6 +51,7 @@ type Entry struct {
 	rivals     map[string][]any // the values that machines gave a field while they were apart
 	unassigned bool             // it may belong to another disaster instead
 	tied       bool             // it was typed, and an erasure has stored its household
+	rank       int              // its certainty, while entries are combined
 
 	// These follow from the head's name, and are worked out once for each change of the entry.
 	name     string // its key
@@ -83,10 +84,11 @@ type Household struct {
 // combine groups entries by household. A typed entry joins a household only if it fits exactly one.
 func combine(pack *schema.Pack, entries []Entry) (all []*Household) {
 	// The best known come first, so that a vague entry meets all its candidates. No clock has a part in the order.
-	slices.SortFunc(entries, func(a, b Entry) int {
-		return cmp.Or(b.certainty()-a.certainty(), bytes.Compare(a.ID[:], b.ID[:]))
-	})
-	byID, byName, spellings := map[string]*Household{}, map[string][]*Household{}, map[string]string{}
+	for i, e := range entries {
+		entries[i].rank = e.certainty()
+	}
+	slices.SortFunc(entries, func(a, b Entry) int { return cmp.Or(b.rank-a.rank, bytes.Compare(a.ID[:], b.ID[:])) })
+	byID, byName, spellings := map[string]*Household{}, make(map[string][]*Household, len(entries)), map[string]string{}
 	for _, e := range entries {
 		id, name := listed.Get(e.Values), e.name
 		place := households.HamletName(pack, pack.Successors.Hamlets.Successor(hamlet.Get(e.Values)))
@@ -148,7 +150,16 @@ func (e Entry) hasOtherHead(h *Household) bool {
 
 func (h *Household) add(e Entry) {
 	h.Entries = append(h.Entries, e)
-	for _, field := range slices.Sorted(maps.Keys(e.Values)) {
+	var compared []string
+	for field, value := range e.Values {
+		if h.Values[field] == nil {
+			h.Values[field] = value
+		} else {
+			compared = append(compared, field)
+		}
+	}
+	slices.Sort(compared)
+	for _, field := range compared {
 		h.addValue(field, e.Values[field])
 	}
 	for _, field := range slices.Sorted(maps.Keys(e.rivals)) {

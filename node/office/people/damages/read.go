@@ -73,7 +73,7 @@ func Read(ctx context.Context, from Records, pack *schema.Pack, scope crdt.Scope
 	}
 	var list List
 	list.Version, list.Held = versions(register.records, heads)
-	var entries []Entry
+	entries := make([]Entry, 0, len(register.records))
 	byNamed := map[[2]string][]Disaster{}
 	for _, id := range derived.InOrder(register.records) {
 		record := register.records[id]
@@ -99,7 +99,7 @@ func Read(ctx context.Context, from Records, pack *schema.Pack, scope crdt.Scope
 		entries = append(entries, e)
 	}
 	list.Households = combine(pack, entries)
-	slices.SortStableFunc(list.Households, compareHouseholds)
+	sortHouseholds(list.Households)
 	return list, nil
 }
 
@@ -153,12 +153,19 @@ func entryOf(view *engine.View) Entry {
 	return e
 }
 
-func compareHouseholds(a, b *Household) int {
-	if a.Hamlet != b.Hamlet {
-		order := bytes.Compare(collation.NumericKey(a.Hamlet), collation.NumericKey(b.Hamlet))
-		return cmp.Or(order, cmp.Compare(a.Hamlet, b.Hamlet))
+func sortHouseholds(all []*Household) {
+	keys := map[string][]byte{}
+	for _, h := range all {
+		if keys[h.Hamlet] == nil {
+			keys[h.Hamlet] = collation.NumericKey(h.Hamlet)
+		}
 	}
-	return bytes.Compare(a.Entries[0].order, b.Entries[0].order)
+	slices.SortStableFunc(all, func(a, b *Household) int {
+		if a.Hamlet != b.Hamlet {
+			return cmp.Or(bytes.Compare(keys[a.Hamlet], keys[b.Hamlet]), cmp.Compare(a.Hamlet, b.Hamlet))
+		}
+		return bytes.Compare(a.Entries[0].order, b.Entries[0].order)
+	})
 }
 
 // An entry that names no disaster can belong to one from earlyDays before its first day until longestDays after it.
