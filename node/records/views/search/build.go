@@ -12,8 +12,24 @@ import (
 // Limits on one transaction of an index build, because officers' saves wait for it.
 const (
 	buildRecords = 64
-	buildRows    = 1200
+	buildKeys    = 1200
 )
+
+// keyCount estimates how many keys the rows of some records take, since packed rows of one term share a block.
+type keyCount struct {
+	keys  int
+	terms map[string]bool
+}
+
+func (k *keyCount) add(rows [][]byte) {
+	for _, row := range rows {
+		if !isPacked(row) {
+			k.keys++
+		} else if !k.terms[string(termOf(row))] {
+			k.keys, k.terms[string(termOf(row))] = k.keys+1, true
+		}
+	}
+}
 
 // The names of the index's stored metadata: its definition, and the number of visible records of a collection.
 const (
@@ -203,15 +219,21 @@ func (x *Index) build(tx *store.Tx, g store.Generations) (switched bool, err err
 		return true, tx.PutGenerations(g.Switched())
 	}
 	var changes []rowChange
-	for n := 0; len(places) > 0 && n < buildRows; places = places[1:] {
-		read, err := x.readAt(tx, places[0])
+	written := keyCount{terms: map[string]bool{}}
+	for i, place := range places {
+		read, err := x.readAt(tx, place)
 		if err != nil {
 			return false, err
 		}
-		for _, c := range x.rowChanges([]views.Change{{Before: &views.Record{}, After: read}}) {
-			changes, n = append(changes, c), n+len(c.after)
+		next := x.rowChanges([]views.Change{{Before: &views.Record{}, After: read}})
+		for _, c := range next {
+			written.add(c.after)
 		}
-		g.Build.At, g.Build.Done = places[0], g.Build.Done+1
+		if i > 0 && written.keys > buildKeys { // A record with a long text may fill a transaction by itself.
+			break
+		}
+		changes = append(changes, next...)
+		g.Build.At, g.Build.Done = place, g.Build.Done+1
 	}
 	if err := x.put(tx.In(g.Records, g.Build.Number), x.today, changes); err != nil {
 		return false, err

@@ -73,7 +73,7 @@ func TestFullerRowsAnswerDuringTheRebuildWhileSavesGoOn(t *testing.T) {
 	for ready := false; !ready; steps++ {
 		m.save(4, 30)
 		m.compare(15)
-		ready = m.build(3)
+		ready = m.build(1)
 	}
 	if steps < 3 {
 		t.Fatalf("the rebuild took only %d rounds", steps)

@@ -117,7 +117,7 @@ func (p *parts) mentions(collection string) bool {
 
 // advance does one transaction's share of updating the index in place, and reports whether that has finished p.
 func (x *Index) advance(tx *store.Tx, g store.Generations, p *patch) (done bool, err error) {
-	index, budget := tx.In(g.Records, g.Index), buildRows
+	index, budget := tx.In(g.Records, g.Index), buildKeys
 	for len(p.Stale) > 0 && budget > 0 {
 		removed, err := removePart(index, p.Stale[0], budget)
 		if err != nil {
@@ -183,7 +183,7 @@ func (x *Index) patchRecords(tx *store.Tx, g store.Generations, p *patch) error 
 		return err
 	}
 	var changes []rowChange
-	for rows := 0; len(p.Collections) > 0 && len(changes) < buildRecords && rows < buildRows; {
+	for rows := 0; len(p.Collections) > 0 && len(changes) < buildRecords && rows < buildKeys; {
 		start := store.Row(p.Collections[0])
 		if bytes.Compare(p.At, start) < 0 {
 			p.At = start
