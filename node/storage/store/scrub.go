@@ -148,7 +148,10 @@ func (w *walk) entry(key, value []byte) {
 	w.hole(number, c.seq+1, seq-1)
 	stored, _ := decodeStored(value)
 	e, err := wire.DecodeEntry(stored.Raw)
-	hash := wire.ChainHash(stored.Raw)
+	var hash crdt.Hash
+	if err == nil {
+		hash, err = wire.Hash(e)
+	}
 	if err != nil || hash != stored.Hash || c.seq == seq-1 && e.Prev != c.hash {
 		w.bad(key)
 	}
