@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/app/daemon"
 	"github.com/vungxa/vungxa/node/machine/keys/protection"
+	"github.com/vungxa/vungxa/node/machine/maintenance"
 	"github.com/vungxa/vungxa/node/machine/recovery"
 )
 
@@ -198,6 +199,7 @@ func ask[R any](at atNode, job string, order any, rest func(*daemon.Daemon) (R, 
 	if err := firstOf(at.console.admitAtRest(at.ctx, d, job), at.completeOrder); err != nil {
 		return result, errors.Join(err, d.Close())
 	}
+	maintenance.FavourSpeed()
 	err = d.RunJob(at.ctx, job, order, func() (err error) {
 		result, err = rest(d)
 		return err

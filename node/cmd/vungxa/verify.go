@@ -11,7 +11,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/app/daemon"
-	"github.com/vungxa/vungxa/node/machine/maintenance"
 	"github.com/vungxa/vungxa/node/machine/recovery"
 	"github.com/vungxa/vungxa/node/storage/backup"
 	"github.com/vungxa/vungxa/node/storage/keyring"
@@ -137,7 +136,6 @@ func (v verifyCmd) node(ctx context.Context, c *console) (_ recovery.Verified, r
 	})}
 	done, err := ask(at, "verify", struct{}{}, func(d *daemon.Daemon) (recovery.Verified, error) {
 		running = false
-		maintenance.FavourSpeed()
 		return d.Verify(ctx, tell)
 	}, func(line json.RawMessage) error {
 		var f recovery.Finding
