@@ -97,7 +97,7 @@ type writer struct {
 	request Request
 	archive *zip.Writer
 	result  Result
-	listed  []*engine.View          // the records of the workbook that is being written
+	listed  []listedRecord          // the records of the workbook that is being written
 	rows    map[crdt.RecordID]int64 // their rows in it
 	omitted [][]any                 // the rows of its OmittedFile
 }
@@ -106,10 +106,22 @@ func (w *writer) create(name string) (io.Writer, error) {
 	return w.archive.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Deflate, Modified: w.At.In(w.Pack.Zone())})
 }
 
+// listedRecord is all that is kept of a workbook's row, since a register may not fit in memory.
+type listedRecord struct {
+	id               crdt.RecordID
+	locked, hasFiles bool
+}
+
 // Search implements exports.Records, and remembers the records for their attachments.
 func (w *writer) Search(ctx context.Context, q engine.Query) (engine.Page, error) {
 	page, err := w.Engine.Search(ctx, q)
-	w.listed = append(w.listed, page.Items...)
+	c, _ := w.Pack.Collection(q.Collection) // The list is of one of the pack's registers.
+	files, keepsFiles := c.Kept(schema.KeeperFiles)
+	for _, v := range page.Items {
+		if !v.Damaged && (w.request.Restricted || !c.IsSecret(v.Values)) {
+			w.listed = append(w.listed, listedRecord{v.ID, v.Locked, keepsFiles && v.Values[files.Name] != nil})
+		}
+	}
 	return page, err
 }
 
@@ -143,12 +155,9 @@ func (w *writer) addRegister(ctx context.Context, c *schema.Collection) error {
 	w.result.Damaged += written.Damaged
 	row := int64(1) // The headings are in the first row.
 	for _, record := range w.listed {
-		if record.Damaged || list.SkipSecret && c.IsSecret(record.Values) {
-			continue
-		}
 		row++
-		w.rows[record.ID] = row
-		if record.Locked {
+		w.rows[record.id] = row
+		if record.locked {
 			w.result.Locked++
 		}
 		if err := w.addAttachments(ctx, c, record, row); err != nil {
@@ -192,12 +201,12 @@ func (w *writer) confirmed(ctx context.Context, c *schema.Collection, record *en
 
 // addAttachments puts a record's files into a folder that is named after its row in the workbook. The row has
 // that number in a cell too, so that the sheet can be sorted.
-func (w *writer) addAttachments(ctx context.Context, c *schema.Collection, listed *engine.View, row int64) error {
+func (w *writer) addAttachments(ctx context.Context, c *schema.Collection, listed listedRecord, row int64) error {
 	field, has := c.Kept(schema.KeeperFiles)
-	if !has {
+	if !has || !listed.hasFiles {
 		return nil
 	}
-	record, err := w.Engine.Get(ctx, c.ID, listed.ID)
+	record, err := w.Engine.Get(ctx, c.ID, listed.id)
 	if err != nil {
 		return err
 	}

@@ -127,3 +127,25 @@ func TestAllRecordsMoveIntoANewOffice(t *testing.T) {
 	}
 	testkit.Equal(t, "the new office's petitions", texts, map[any]int{"ở máy chính": 1, "ở máy hai": 1})
 }
+
+func TestARecordWithoutFilesIsReadOnlyForItsRow(t *testing.T) {
+	const count = 50
+	box := testkit.NewWorld(t).Box("01290")
+	source := rescue.Source{Pack: testkit.Pack(t), Engine: box.Engine, At: testkit.Start}
+	grow := func() (archived, listed int) {
+		for range count {
+			box.Create("petitions", map[string]any{"NoiDung": "Cầu gãy"})
+		}
+		archived = box.Reads(func() {
+			testkit.Must(source.Send(t.Context(), rescue.Request{All: true}, func(any) error { return nil }))
+		})
+		return archived, box.Reads(func() {
+			testkit.Must(box.Search(t.Context(), engine.Query{Collection: "petitions", Limit: 2 * count}))
+		})
+	}
+	archivedFew, listedFew := grow()
+	archivedMany, listedMany := grow()
+	if got, want := archivedMany-archivedFew, listedMany-listedFew; got > want+count/2 {
+		t.Errorf("%d more records take %d more reads in an archive, and %d in a list", count, got, want)
+	}
+}
