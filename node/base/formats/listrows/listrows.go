@@ -244,7 +244,7 @@ func (c *Classifier) propose(row sheet.Row, texts []string, isRecord bool) *line
 	l.isEntry, l.isChosen, l.isLeft = l.isEntry || isTaken || isRecord, isChosen, isChosen && !isTaken
 	l.isOmitted = l.isLeft || kind == Struck || kind == Shifted
 	isAbove := c.Number == 0 && len(c.Sample) > 0 && row.Number < c.Sample[0].Number && len(texts) == 1
-	if isAbove && kind == Data && !isChosen && !isRecord && !c.Basic && !c.IsUnattended {
+	if isAbove && kind == Data && !isChosen && !isRecord && !c.Basic {
 		l.kind, l.doubt = Remark, isLeftInDoubt // the title of a list without headings
 	}
 	if len(c.lines) == maxLines {
