@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/app/api/client"
 	"github.com/vungxa/vungxa/node/app/daemon"
@@ -168,6 +169,11 @@ func (r importCmd) target(ctx context.Context, c *console, job *imports.Job) (*i
 			return nil, errors.Join(err, office.Close())
 		}
 		maintenance.FavourSpeed()
+		job.Stored = func(_ context.Context, c string, f func(crdt.RecordID, map[string]any) error) error {
+			return office.Engine().EachRecord(c, func(id crdt.RecordID, _ int64, values map[string]any) error {
+				return f(id, values)
+			})
+		}
 		sink := imports.EngineSink{
 			Engine: office.Engine(), Officer: importer(), Collection: r.Collection, Dry: r.DryRun,
 			Overwrite: r.Overwrite, Complete: office.Desk().AddDeadlines,
@@ -230,6 +236,7 @@ func (r importCmd) aim(job *imports.Job, pack *schema.Pack) error {
 	config, err := datadir.ReadConfig(r.Dir)
 	if err == nil && config.Commune != nil {
 		job.Communes = communes.AtOffice(config.Commune.Code, pack.Successors)
+		job.Scope, job.NamesSimilar = config.Scopes[0], true
 	}
 	return err
 }

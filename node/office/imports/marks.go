@@ -76,6 +76,14 @@ var risks = map[rowversion.Risk]cause{
 		vi: "dòng này đưa trạng thái lùi lại; có thể tệp đã cũ",
 		en: "the row takes the status back; the file may be out of date",
 	},
+	rowversion.ReplacesTyped: {
+		vi: "ô này thay giá trị mà cán bộ đã ghi trên máy; có thể tệp đã cũ",
+		en: "the cell replaces a value that an officer has entered; the file may be out of date",
+	},
+	rowversion.ValueBack: {
+		vi: "ô này đưa trở lại một giá trị đã được sửa; có thể tệp đã cũ",
+		en: "the cell brings back a value that has been changed since; the file may be out of date",
+	},
 	rowversion.Corrects: {
 		vi: "có vẻ dòng này đã nhập trước đây với giá trị khác; ghi theo tệp sẽ sửa mục đó chứ không thêm mục mới",
 		en: "this row seems to have been imported before with another value; applying it corrects that record",

@@ -43,6 +43,8 @@ type Job struct {
 	// Stored walks the records that the importing person may see, and Scope is theirs. Choices.Similar needs both.
 	Stored func(ctx context.Context, collection string, f func(crdt.RecordID, map[string]any) error) error
 	Scope  crdt.Scope
+	// NamesSimilar, without Choices.Similar, adds the rows that resemble records, and names them in a note.
+	NamesSimilar bool
 
 	// MaxCells, unless it is 0, refuses a larger table before any row is converted.
 	MaxCells int

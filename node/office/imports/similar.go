@@ -62,6 +62,10 @@ const maxCompared = 20_000
 var (
 	similarRow = cause{HeldBack, "similar", "dòng này giống một mục đã có trong sổ nên không được ghi",
 		"the row resembles a stored record, and isn't saved"}
+	addedBeside = node.Text{
+		VI: "giống một mục đã có nhưng vẫn là mục mới; muốn sửa mục cũ, hãy nhập tệp trên trang",
+		EN: "resembles a stored record, but counts as new; to correct that record, import the file on the page",
+	}
 	notCompared = node.Text{
 		VI: "chưa được so với các mục đã có vì tệp quá dài; nếu có thể trùng, hãy chia nhỏ tệp",
 		EN: "isn't compared with the records, because the file is too long; if it may repeat one, split the file",
@@ -70,7 +74,7 @@ var (
 
 // compareWithRecords finds the new rows that resemble a record for which the file has no other row.
 func (s *saver) compareWithRecords(ctx context.Context) error {
-	if s.Choices.Similar == nil || s.Stored == nil || s.Mapping != nil || !s.lacksKeys {
+	if s.Choices.Similar == nil && !s.NamesSimilar || s.Stored == nil || s.Mapping != nil || !s.lacksKeys {
 		return nil
 	}
 	free := map[crdt.RecordID]string{} // with their implied values
@@ -84,6 +88,9 @@ func (s *saver) compareWithRecords(ctx context.Context) error {
 	all := len(free)
 	s.newKeys, s.held = map[int]string{}, map[int]Decision{}
 	rows, err := s.newRows(ctx, free)
+	if s.Choices.Similar == nil {
+		clear(s.newKeys) // A program's rows keep their keys.
+	}
 	if err != nil || len(rows) == 0 {
 		return err
 	}
@@ -94,7 +101,15 @@ func (s *saver) compareWithRecords(ctx context.Context) error {
 		}
 		return ctx.Err()
 	})
-	s.report.Similar = s.decide(rows)
+	if s.Choices.Similar != nil {
+		s.report.Similar = s.decide(rows)
+		return err
+	}
+	for _, row := range rows {
+		if row.equal != nil || row.matches() != nil {
+			s.rows.Ask(row.Number, addedBeside)
+		}
+	}
 	return err
 }
 

@@ -331,31 +331,37 @@ func fieldsByHand(c *schema.Collection, r *crdt.Record) (names []string) {
 // EverWritten returns the distinct values that a record's history holds of each field, as they are encoded. For a set
 // these are its items, including those that were removed. It leaves out entries that are compacted or lost.
 func (e *Engine) EverWritten(collection string, id crdt.RecordID) (values map[uint32][]string, err error) {
-	values = map[uint32][]string{}
 	err = e.cfg.Store.View(func(tx *store.Tx) error {
-		return tx.History(id, func(l store.Log, seq uint64) (bool, error) {
-			entry, err := ledger.Read(tx, l, seq)
-			if errors.Is(err, store.ErrDropped) {
-				return true, nil
-			}
-			if err != nil {
-				if lost, failed := ledger.IsLost(tx, l, seq); lost || failed != nil {
-					return lost, failed
-				}
-				return false, fmt.Errorf("read the history of record %v: %w", id, err)
-			}
-			for _, op := range entry.Ops {
-				value := string(op.Value)
-				if op.Kind == crdt.Set {
-					value = string(op.Elem)
-				}
-				ours := op.Collection == collection && op.Record.ID() == id
-				if ours && value != "" && value != cborNull && !slices.Contains(values[op.Field], value) {
-					values[op.Field] = append(values[op.Field], value)
-				}
-			}
+		values, err = everWritten(tx, collection, id)
+		return err
+	})
+	return values, err
+}
+
+func everWritten(tx *store.Tx, collection string, id crdt.RecordID) (map[uint32][]string, error) {
+	values := map[uint32][]string{}
+	err := tx.History(id, func(l store.Log, seq uint64) (bool, error) {
+		entry, err := ledger.Read(tx, l, seq)
+		if errors.Is(err, store.ErrDropped) {
 			return true, nil
-		})
+		}
+		if err != nil {
+			if lost, failed := ledger.IsLost(tx, l, seq); lost || failed != nil {
+				return lost, failed
+			}
+			return false, fmt.Errorf("read the history of record %v: %w", id, err)
+		}
+		for _, op := range entry.Ops {
+			value := string(op.Value)
+			if op.Kind == crdt.Set {
+				value = string(op.Elem)
+			}
+			ours := op.Collection == collection && op.Record.ID() == id
+			if ours && value != "" && value != cborNull && !slices.Contains(values[op.Field], value) {
+				values[op.Field] = append(values[op.Field], value)
+			}
+		}
+		return true, nil
 	})
 	return values, err
 }

@@ -101,7 +101,7 @@ func (w *writer) concerns(
 		}
 	}
 	if t.before.Shown() {
-		return rowversion.Losses(w.comparison(c, t.before.Values, given)), nil
+		return w.losses(c, row, t, given)
 	}
 	if w.deletedKeys == nil {
 		var err error
@@ -119,6 +119,17 @@ func (w *writer) concerns(
 		return []Concern{{Risk: rowversion.NotHere}}, nil
 	}
 	return nil, nil
+}
+
+// losses reads the record's history only for a cautious row that changes something. A program's source may well return
+// to an earlier value.
+func (w *writer) losses(c *schema.Collection, row Row, t *touched, given map[string]any) (_ []Concern, err error) {
+	var earlier map[uint32][]string
+	compared := w.comparison(c, t.before.Values, given)
+	if row.Cautious && rowversion.Differences(compared) != nil {
+		earlier, err = everWritten(w.tx, c.ID, t.record.Ref.ID())
+	}
+	return rowversion.Losses(compared, fieldsByHand(c, t.record), earlier), err
 }
 
 // deletedKeys are the ids, numbers and titles of a collection's deleted records, in upper case. No index has them.

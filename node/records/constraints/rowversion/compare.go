@@ -21,6 +21,9 @@ const (
 	Revives     Risk = "revives"      // a deleted record has the row's number
 	NotHere     Risk = "not-here"     // the row was exported from a record that this machine lacks
 	Corrects    Risk = "corrects"     // an earlier import read another number in the same row
+
+	ReplacesTyped Risk = "replaces-typed" // a value that an officer has entered would be replaced
+	ValueBack     Risk = "value-back"     // a field would get a value again that it had earlier
 )
 
 // Concern is a risk of a row, with the values as text. They may be personal data.
@@ -139,14 +142,21 @@ func Differences(row Comparison) (concerns []Concern) {
 	return concerns
 }
 
-// Losses returns the values that a row without a mark would erase, and a status that it would take back.
-func Losses(row Comparison) (concerns []Concern) {
+// Losses returns what a row without a mark would erase, take back, or replace of the fields that were written by hand.
+// earlier has the encoded values that the record has had, by field ID, and may be nil.
+func Losses(row Comparison, byHand []string, earlier map[uint32][]string) (concerns []Concern) {
 	for _, f := range row.differing() {
+		isStatus := f.Name == row.Collection.StatusField
 		switch {
 		case row.Given[f.Name] == nil:
 			concerns = append(concerns, row.concern(Erases, f))
-		case f.Name == row.Collection.StatusField && row.goesBack(f):
+		case isStatus && row.goesBack(f):
 			concerns = append(concerns, row.concern(StatusBack, f))
+		case earlier != nil && slices.Contains(earlier[f.ID], string(f.Encode(row.Given[f.Name]))):
+			concerns = append(concerns, row.concern(ValueBack, f))
+		case isStatus && !row.Collection.Closed(row.Stored): // Open work goes on.
+		case row.Stored[f.Name] != nil && slices.Contains(byHand, f.Name):
+			concerns = append(concerns, row.concern(ReplacesTyped, f))
 		}
 	}
 	return concerns

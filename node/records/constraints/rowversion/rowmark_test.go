@@ -61,7 +61,7 @@ func TestWhichStatusesGoBack(t *testing.T) {
 		{"2", "4"}: false, {"9", "10"}: false, {"5", "4"}: false, {"4", "7"}: false,
 	} {
 		row := dossier(t, map[string]any{"TrangThaiHoSo": step[0]}, map[string]any{"TrangThaiHoSo": step[1]})
-		if got := len(Losses(row)) > 0; got != want {
+		if got := len(Losses(row, nil, nil)) > 0; got != want {
 			t.Errorf("from %s to %s goes back: %v, want %v", step[0], step[1], got, want)
 		}
 	}
