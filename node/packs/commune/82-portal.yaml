@@ -79,7 +79,7 @@ collections:
       - {id: 4, name: DaNgung, label: {vi: Không dùng nữa, en: No longer used}, type: bool, policy: min}
       - {id: 5, name: Kenh, label: {vi: Kênh nộp thường dùng, en: Usual channel}, type: code, list: KenhThucHien,
          policy: lww}
-      - {id: 6, name: TuLuc, label: {vi: Có số liệu từ, en: Reaches from}, type: datetime, policy: min}
+      - {id: 6, name: TuLuc, label: {vi: Có số liệu từ, en: Reaches from}, type: datetime, policy: max}
     sections:
       - {label: {vi: Nguồn, en: Source}, fields: [Ma, Ten, TuLuc, DenLuc, DaNgung, Kenh]}
 

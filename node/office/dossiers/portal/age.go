@@ -30,7 +30,9 @@ func (p *Plan) compareAge() error {
 	if untilMS > lastMS {
 		p.untilMS = untilMS
 	}
-	isNewest := untilMS > lastMS || p.isAheadOfDossiers()
+	isDated := p.by.Exported != "" || p.stated(statedExport) > 0
+	isPassed := isDated && p.Exported < p.System.Until // by a complete list of its source
+	isNewest := untilMS > lastMS || !isPassed && p.isAheadOfDossiers()
 	p.mayBeOlder = !isNewest && 0 < untilMS && untilMS < lastMS
 	p.Older = p.mayBeOlder && slices.ContainsFunc(p.Lines, Line.IsCertain)
 	p.proposeReplacements(isNewest)

@@ -294,3 +294,26 @@ func TestAChosenSheetIsRememberedWithoutItsName(t *testing.T) {
 	want(t, "the next file's sheet", testkit.Must(m.Plan(t.Context(), book("Tuần 48"), nil)).Preview.Sheet, "Tuần 48")
 	want(t, "rows of a file without that sheet", m.preview(nil, mai).Rows, 1)
 }
+
+func TestARowWithNeitherCodeNorReceiptIsSettledOnlyByItself(t *testing.T) {
+	const bare = ",Nông Văn Mẫu,Đăng ký khai sinh,,Đang xử lý"
+	later := strings.NewReplacer("261126", "261127", "26/11", "27/11").Replace(mai)
+	for name, settle := range map[string]func(*machine){
+		"its code": func(m *machine) { m.click(m.preview(nil, working, mai, later)) },
+		"an answer": func(m *machine) {
+			m.Skip = []int{2}
+			m.click(m.preview(nil, bare, mai, later))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m, _, _ := newMachines(t)
+			m.click(m.preview(nil, bare, mai))
+			m.click(m.preview(nil, mai, later))
+			want(t, "left out after a list without it", m.leftOut("2026-11"), 1)
+			m.click(m.preview(nil, bare, mai, later))
+			want(t, "left out after a longer list with it", m.leftOut("2026-11"), 1)
+			settle(m)
+			want(t, "left out in the end", m.leftOut("2026-11"), 0)
+		})
+	}
+}

@@ -2,6 +2,7 @@ package portal
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
@@ -15,8 +16,8 @@ type Days struct{ From, Until string }
 // statedBeginning finds, in folded text, the day on which a list says that it begins.
 var statedBeginning = lazyregexp.New(`\btu\b` + statedDay)
 
-// findGap finds the days between the system's reach and the list's beginning, and whether the list moves the reach's
-// own beginning. A list that doesn't state its beginning has no rows for days off either, so those alone make no gap.
+// findGap finds the days after the system's reach that the list skips, and whether the list moves the reach's own
+// beginning. A list that doesn't state its beginning has no rows for days off either, so those alone make no gap.
 func (p *Plan) findGap(own []imports.Row) error {
 	calendar, err := p.by.Desk.Calendar()
 	if err != nil {
@@ -35,8 +36,17 @@ func (p *Plan) findGap(own []imports.Row) error {
 	}
 	dayBefore := func(t time.Time) string { return t.AddDate(0, 0, -1).Format(time.DateOnly) }
 	s, _ := p.system(p.System.ID)
+	next := p.list.at(s.UntilMS).AddDate(0, 0, 1).Format(time.DateOnly)
 	if p.System.Until != "" && p.System.Until < dayBefore(covered) && !p.by.NoReceipts {
-		p.Gap = Days{p.list.at(s.UntilMS).AddDate(0, 0, 1).Format(time.DateOnly), dayBefore(begin)}
+		p.Gap = Days{next, dayBefore(begin)}
+	}
+	for _, run := range p.emptyRuns(own, calendar.IsOpen) {
+		if s.UntilMS == 0 || run.from.Format(time.DateOnly) < p.list.day(s.FromMS) {
+			covered = run.end
+		}
+		if s.UntilMS > 0 && next <= dayBefore(run.end) && !p.by.NoReceipts {
+			p.Gap = Days{cmp.Or(p.Gap.From, max(next, run.from.Format(time.DateOnly))), dayBefore(run.end)}
+		}
 	}
 	switch {
 	case s.FromMS == 0 && s.UntilMS > 0: // Release 1.3.0 noted no beginning, so the dossiers tell it.
@@ -53,6 +63,40 @@ func (p *Plan) findGap(own []imports.Row) error {
 	return nil
 }
 
+// emptyRun is some days without a receipt, between two days that have one.
+type emptyRun struct {
+	from, end time.Time // end is the day of the next receipt
+	workDays  int
+}
+
+// emptyRuns returns the runs that are too long for chance: at the list's own rate, they would have had ten receipts.
+// No day counts for more than that, so a rush makes no quiet week suspect.
+func (p *Plan) emptyRuns(own []imports.Row, isOpen func(time.Time) bool) (runs []emptyRun) {
+	const many = 10
+	receipts, firstMS := map[string]int{}, p.exportedMS
+	for _, row := range own {
+		ms := p.receivedMS(row)
+		receipts[p.list.day(ms)], firstMS = receipts[p.list.day(ms)]+1, earliest(firstMS, ms)
+	}
+	var run emptyRun
+	total, workDays, last := 0, 0, p.list.day(p.exportedMS)
+	for day := p.list.at(firstMS); day.Format(time.DateOnly) <= last; day = day.AddDate(0, 0, 1) {
+		n := receipts[day.Format(time.DateOnly)]
+		if isOpen(day) {
+			workDays, run.workDays = workDays+1, run.workDays+1-min(n, 1)
+		}
+		if n > 0 {
+			run.end, total = day, total+min(n, many)
+			runs, run = append(runs, run), emptyRun{from: day.AddDate(0, 0, 1)}
+		}
+	}
+	return slices.DeleteFunc(runs, func(r emptyRun) bool { return r.workDays == 0 || r.workDays*total < many*workDays })
+}
+
+func (p *Plan) receivedMS(row imports.Row) int64 {
+	return cmp.Or(fields.Number(p.list.c.KPI.Received).Get(row.Values), p.list.dayInCode(row.Key))
+}
+
 // beginning returns the first day that the list's title states, or else its first receipt.
 func (p *Plan) beginning(own []imports.Row) (_ time.Time, isStated bool) {
 	ms := p.stated(statedBeginning)
@@ -61,7 +105,7 @@ func (p *Plan) beginning(own []imports.Row) (_ time.Time, isStated bool) {
 	}
 	ms = p.exportedMS
 	for _, row := range own {
-		ms = earliest(ms, cmp.Or(fields.Number(p.list.c.KPI.Received).Get(row.Values), p.list.dayInCode(row.Key)))
+		ms = earliest(ms, p.receivedMS(row))
 	}
 	return p.list.at(ms), false
 }

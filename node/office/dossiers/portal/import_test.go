@@ -469,3 +469,41 @@ func TestCorrectingAMisspeltNameAsksAboutTheCopy(t *testing.T) {
 	testkit.Equal(t, "decisions", len(laptop.All("twin_decisions")), 0)
 	testkit.Equal(t, "questions", len(laptop.duplicates()), 1)
 }
+
+func TestListsOnMachinesThatAreApartLeaveNoOlderStatusUnasked(t *testing.T) {
+	const received = mau + "Đã tiếp nhận,25/11/2026"
+	for name, c := range map[string]struct{ before, older, newer, status string }{
+		"new and open":   {"", received, working, "4"},
+		"new and ended":  {"", finished, returned, "10"},
+		"known and open": {received, working, finished, "9"},
+		"known, ended":   {working, finished, returned, "10"},
+	} {
+		for _, olderIsLast := range []bool{true, false} {
+			t.Run(fmt.Sprint(name, " ", olderIsLast), func(t *testing.T) {
+				box, laptop, sync := newMachines(t)
+				if c.before != "" {
+					box.drop(c.before)
+					sync()
+				}
+				lists := []string{c.older, c.newer}
+				if olderIsLast {
+					slices.Reverse(lists)
+				}
+				box.drop(lists[0])
+				laptop.drop(lists[1])
+				sync()
+				if v := box.only(); v.Values["TrangThaiHoSo"] != c.status && len(v.Conflicts)+len(v.Disputes) == 0 {
+					t.Errorf("the status is %v, and nobody is asked", v.Values["TrangThaiHoSo"])
+				}
+			})
+		}
+	}
+}
+
+func TestAnOldListWithAnEndingThatLaterOnesLackReplacesNoDeadline(t *testing.T) {
+	m, _, _ := newMachines(t)
+	const hers = "H04.1-261123-0002,Vi Thị Lan,Đăng ký kết hôn,23/11/2026 10:00,Đang xử lý,"
+	m.click(m.preview(nil, working, hers+"28/11/2026", mai))
+	m.click(m.read("Ngày xuất: 24/11/2026,,,,,,,,\n" + columns + finished + "\n" + hers + "27/11/2026\n"))
+	want(t, "the deadlines", m.days("NgayHenTra"), []string{"25/11", "28/11", "30/11"})
+}

@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/imports"
@@ -38,6 +39,9 @@ func (p *Plan) accountFor(isLeft, here map[int]bool) (list portallists.List, key
 	received := map[string][]imports.Row{} // by minute, and by day: an earlier list may have had no times of day
 	list = portallists.List{IsOlder: p.mayBeOlder}
 	list.Has = func(when, tag string) bool {
+		if len(when) == len(time.DateOnly) && tag != "" {
+			return list.From <= when && when <= list.Until && p.hasUndated(tag, isLeft, here)
+		}
 		return slices.ContainsFunc(received[when], func(row imports.Row) bool { return p.list.hasTag(row, tag) })
 	}
 	list.IsForeign = func(code string) bool { return p.foreignAgencies[agencyOf(code)] }
@@ -87,6 +91,21 @@ func (p *Plan) accountFor(isLeft, here map[int]bool) (list portallists.List, key
 		}
 	}
 	return list, keys
+}
+
+// hasUndated reports whether the list has a row that was left out earlier without a receipt. A tag is too short to tell
+// it from all rows, so only those count that are taken or left out now. A tag without a person could be anybody's, and
+// fits only a row that is still as it was.
+func (p *Plan) hasUndated(tag string, isLeft, here map[int]bool) bool {
+	return slices.ContainsFunc(p.list.all, func(row imports.Row) bool {
+		if !isLeft[row.Number] && !here[row.Number] || p.isForeign(row) {
+			return false
+		}
+		if strings.ContainsAny(tag, "np") {
+			return p.list.hasTag(row, tag)
+		}
+		return isLeft[row.Number] && p.list.receipt(row) == "" && p.list.tagOf(row, "npt") == tag
+	})
 }
 
 // tagOf tells a row without a code from the others of its minute. It has a letter for each of the wanted cells that the

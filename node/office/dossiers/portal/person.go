@@ -35,7 +35,8 @@ func (p *comparing) namesAnother(listed imports.Row, v *engine.View, values map[
 	if wasRenamed && p.sameDay(row, values) == yes {
 		return false
 	}
-	return !isSmallCorrection(theirs, ours) || p.agreeOnProcedure(listed, v) == no
+	isOtherDay := p.received(row) != nil && p.received(values) != nil && p.sameDay(row, values) != yes
+	return !isSmallCorrection(theirs, ours) || isOtherDay || p.agreeOnProcedure(listed, v) == no
 }
 
 // sameNumber returns how surely a row and a dossier have one person's identity number, and whether both have a number.

@@ -140,3 +140,12 @@ func TestAnOldCardsNumberHidesNoReception(t *testing.T) {
 	want(t, "the lines", proposed(o.compare(code+",Nông Văn Mẫu,085123456,Đăng ký khai sinh,23/11/2026,Đang xử lý")),
 		[]string{"name/name/false"})
 }
+
+func TestANearlyEqualNameOfAnotherDayIsDoubted(t *testing.T) {
+	o := newOffice(t)
+	o.receive(map[string]any{"MaTrenCong": code})
+	lines := o.compare(code + ",Nùng Văn Mẫu,,Đăng ký khai sinh,24/11/2026,Đang xử lý").Lines
+	if len(lines) != 1 || lines[0].Doubt != portal.OtherPerson || isProposed(lines[0]) {
+		t.Errorf("the lines are %+v, want one that is doubted", lines)
+	}
+}

@@ -198,7 +198,7 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 		return nil, err
 	}
 	slices.SortStableFunc(p.Faults, func(a, b imports.RowError) int { return a.Row - b.Row })
-	if err := cmp.Or(p.holdSkipped(), p.compareAge(), p.findReach()); err != nil {
+	if err := cmp.Or(p.holdSkipped(), p.findReach(), p.compareAge()); err != nil {
 		return nil, err
 	}
 	p.holdKept()

@@ -173,6 +173,28 @@ const statedDay = `[^0-9]{0,12}(\d\d?)[/.-](\d\d?)[/.-](\d{4})`
 
 // stated returns the moment that a pattern finds in the list's title, or 0.
 func (p *Plan) stated(pattern *lazyregexp.Regexp) int64 {
+	const dayFirst, monthFirst = "2/1/2006 15:04", "1/2/2006 15:04"
+	if p.Dates == imports.MonthFirst && p.distanceOfTitle(monthFirst) <= p.distanceOfTitle(dayFirst) {
+		return p.statedAs(monthFirst, pattern)
+	}
+	return p.statedAs(dayFirst, pattern)
+}
+
+// distanceOfTitle returns how far one reading of the title's dates lies from the list's latest event. A spreadsheet
+// that saves its cells month first leaves the title as it was, so the cells' order doesn't decide alone.
+func (p *Plan) distanceOfTitle(layout string) (sumMS int64) {
+	var latestMS int64
+	for _, row := range p.list.all {
+		latestMS = max(latestMS, p.list.latestEvent(row))
+	}
+	for _, pattern := range []*lazyregexp.Regexp{statedBeginning, statedEnd, statedExport} {
+		ms := p.statedAs(layout, pattern)
+		sumMS += max(ms-latestMS, latestMS-ms)
+	}
+	return sumMS
+}
+
+func (p *Plan) statedAs(layout string, pattern *lazyregexp.Regexp) int64 {
 	m := pattern.FindStringSubmatch(fold.Text(p.Preview.Title))
 	if m == nil {
 		return 0
@@ -181,7 +203,7 @@ func (p *Plan) stated(pattern *lazyregexp.Regexp) int64 {
 	if len(m) > 4 && m[4] != "" {
 		clock = m[4] + ":" + m[5]
 	}
-	at, err := time.ParseInLocation("2/1/2006 15:04", strings.Join(m[1:4], "/")+" "+clock, p.by.Desk.Pack().Zone())
+	at, err := time.ParseInLocation(layout, strings.Join(m[1:4], "/")+" "+clock, p.by.Desk.Pack().Zone())
 	if err != nil {
 		return 0
 	}

@@ -338,3 +338,57 @@ func TestTheDayToExportFromReachesBackToARowThatIsLeftOut(t *testing.T) {
 	m.click(m.preview(nil, finished, mai))
 	want(t, "the day once the row is in", m.systems()[0].ExportFrom, "2026-11-25")
 }
+
+func TestATitleOfAMonthFirstListIsReadInTheOrderThatFitsItsRows(t *testing.T) {
+	m, _, _ := newMachines(t)
+	for title, day := range map[string]string{
+		"Ngày xuất: 11/06/2026": "2026-11-06",
+		"Ngày xuất: 11/16/2026": "2026-11-16",
+		"Ngày xuất: 06/11/2026": "2026-11-06", // A spreadsheet turns the cells round, and leaves the title as it is.
+		"Ngày xuất: 16/11/2026": "2026-11-16",
+	} {
+		p := m.read(title + ",,,,,,,,\n" + columns + receivedOn("1026", "10/26/2026", "10/27/2026") + "\n")
+		want(t, title, p.Exported, day)
+	}
+}
+
+// busyDays returns eight finished rows for each of some days of November.
+func busyDays(days ...int) (rows []string) {
+	for _, day := range days {
+		for i := range 8 {
+			rows = append(rows, fmt.Sprintf("H04.1-2611%02[1]d-%04[2]d,Vi Thị Lan,Đăng ký khai sinh,"+
+				"%02[1]d/11/2026 08:00,Đã giải quyết,30/11/2026,%02[1]d/11/2026 09:00", day, i+1))
+		}
+	}
+	return rows
+}
+
+func TestDaysThatAListSkipsInItsMiddleAreNotReached(t *testing.T) {
+	m, _, _ := newMachines(t)
+	holed := busyDays(2, 3, 4, 5, 6, 9, 13, 16, 17)
+	m.click(m.preview(nil, busyDays(2, 3, 4)...))
+	p := m.preview(nil, holed...)
+	want(t, "the skipped days", p.Gap, portal.Days{From: "2026-11-10", Until: "2026-11-12"})
+	m.click(p)
+	want(t, "the reach", m.portalReach(), "2026-11-03")
+	m.NoReceipts = true
+	m.click(m.preview(nil, holed...))
+	want(t, "the reach after her answer", m.portalReach(), "2026-11-16")
+	m.NoReceipts = false
+	want(t, "skipped days after her answer", m.preview(nil, holed...).Gap, portal.Days{})
+	want(t, "skipped days in a quiet office", m.preview(nil, finished, mai, holed[len(holed)-1]).Gap, portal.Days{})
+}
+
+func TestAFirstListBeginsAfterTheDaysThatItSkips(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.click(m.preview(nil, busyDays(2, 3, 4, 5, 6, 9, 13, 16, 17)...))
+	want(t, "the reach", []string{m.systems()[0].From, m.portalReach()}, []string{"2026-11-13", "2026-11-16"})
+}
+
+func TestTheDaysBetweenTwoMachinesFirstListsAreNotReached(t *testing.T) {
+	box, laptop, sync := newMachines(t)
+	laptop.click(laptop.preview(nil, busyDays(17, 18)...))
+	box.click(box.preview(nil, busyDays(3, 4)...))
+	sync()
+	want(t, "the reach", []string{box.systems()[0].From, box.portalReach()}, []string{"2026-11-17", "2026-11-17"})
+}

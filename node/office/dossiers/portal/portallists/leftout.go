@@ -25,8 +25,8 @@ var leftOut = fields.Declare[struct {
 }]("portal_left_out", Keeper)
 
 // NoCode begins the Code of a row that has none of its own. Its time of receipt follows, then a tag and a serial, each
-// after a slash. The next list with that receipt and tag replaces such a row. If only a day follows, any list that
-// covers the day does.
+// after a slash. The next list with that receipt and tag replaces such a row. A row without a receipt has its
+// list's last day instead.
 const NoCode = "?"
 
 // Row is what became of a row of a list. Days are written as 2026-12-31.
@@ -42,7 +42,8 @@ type List struct {
 	From, Until string
 	IsOlder     bool // than another that was imported
 	Rows        []Row
-	// Has, unless it is nil, reports whether a row has a receipt and a tag, as they are written after NoCode.
+	// Has, unless it is nil, reports whether a row has a receipt, or a day in place of one, and a tag, as they are
+	// written after NoCode.
 	Has func(when, tag string) bool
 	// IsForeign, unless it is nil, reports whether a code's agency is known not to be the commune.
 	IsForeign func(code string) bool
@@ -97,7 +98,7 @@ func NoteRows(ctx context.Context, office Store, officer string, list List) erro
 		when, rest, _ := strings.Cut(strings.TrimPrefix(code, NoCode), "/")
 		tag := rest[:max(0, strings.Index(rest, "/"))]
 		isCovered := list.Has != nil && list.Has(when, tag) ||
-			when == r.From && list.From <= when && when <= list.Until
+			tag == "" && when == r.From && list.From <= when && when <= list.Until // Release 1.3.0 wrote no tag.
 		if r.IsSettled = isCovered || !r.HasDossier && list.IsForeign != nil && list.IsForeign(code); r.IsSettled {
 			after[code] = r
 		}
