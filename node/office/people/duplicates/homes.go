@@ -60,6 +60,7 @@ func (r atHome) EachRecord(collection string, f func(households.ID, int64, map[s
 func (g *Groups) joinHouseholds(from households.Reader) error {
 	g.homes, g.mayEmpty = map[households.ID]households.ID{}, map[households.ID][]households.ID{}
 	headGoesTo, headedByMember := map[households.ID]households.ID{}, map[[2]households.ID]bool{}
+	partnerGoesTo := map[[2]households.ID]bool{}
 	for _, members := range g.merged {
 		for _, m := range members {
 			if m.status != households.Present || m.Deleted || m.household == (households.ID{}) {
@@ -71,6 +72,9 @@ func (g *Groups) joinHouseholds(from households.Reader) error {
 			}
 			if m.isHead {
 				headGoesTo[m.household] = now.household
+			}
+			if m.isHead && now.isSpouse || m.isSpouse && now.isHead {
+				partnerGoesTo[[2]households.ID{m.household, now.household}] = true
 			}
 			if now.isHead {
 				headedByMember[[2]households.ID{m.household, now.household}] = true
@@ -86,6 +90,7 @@ func (g *Groups) joinHouseholds(from households.Reader) error {
 			delete(g.mayEmpty, old)
 		}
 	}
+	g.joinCouples(partnerGoesTo)
 	for old, homes := range g.mayEmpty {
 		if len(homes) == 1 {
 			g.homes[old] = homes[0]
@@ -101,6 +106,22 @@ func (g *Groups) joinHouseholds(from households.Reader) error {
 			delete(g.homes, r.Household)
 		}
 	})
+}
+
+// joinCouples merges two households that have one couple under different heads, if a partner was kept in each.
+func (g *Groups) joinCouples(partnerGoesTo map[[2]households.ID]bool) {
+	inOrder := func(a, b [2]households.ID) int { return slices.CompareFunc(a[:], b[:], compareIDs) }
+	for _, move := range slices.SortedFunc(maps.Keys(partnerGoesTo), inOrder) {
+		old, home := move[0], move[1]
+		if !partnerGoesTo[[2]households.ID{home, old}] || g.Home(old) != old || g.Home(home) != home {
+			continue
+		}
+		for _, id := range g.Households(old) {
+			g.homes[id] = home
+		}
+		delete(g.mayEmpty, old)
+		delete(g.mayEmpty, home)
+	}
 }
 
 // namesSpouse reports whether a relation to the head begins with the word for a wife or a husband.

@@ -352,3 +352,39 @@ func TestTheInboxRemembersWhichMachinesCreatedTheDoubles(t *testing.T) {
 		t.Errorf("the inbox takes %d reads after one save, with %d doubles", reads, doubles)
 	}
 }
+
+func TestAMemberWhomTheListsPutInDifferentHamletsIsAskedAbout(t *testing.T) {
+	const her = "Vi Thị Bảy|Mẹ|1942||"
+	a, _, _ := importApart(t, heading+inDong+her+"Đông\n"+inNaCa, heading+inDong+inNaCa+her+"Nà Ca\n")
+	testkit.Check(t, a.answer(a.wantQuestions("lists_apart", "resident_twice")[0], "same"))
+	testkit.Check(t, a.answer(a.wantQuestions("resident_twice")[0], "same"))
+	a.wantQuestions()
+	a.wantTally(tally{2, 6, 3})
+}
+
+func TestACoupleWhomTheListsPutInDifferentHamletsUnderDifferentHeadsIsAskedAbout(t *testing.T) {
+	a, _, _ := importApart(t, heading+"Lò Văn Inh|Chủ hộ|1950||Đông\nVi Thị Lả|Vợ|1952||Đông\n",
+		heading+"Vi Thị Lả|Chủ hộ|1952||Nà Ca\nLò Văn Inh|Chồng|1950||Nà Ca\n")
+	a.wantQuestions("resident_twice", "resident_twice")
+}
+
+func TestSpousesWhoAreKeptFromDifferentListsHaveOneHousehold(t *testing.T) {
+	for name, keepsHeads := range map[string]bool{"as heads": true, "as spouses": false} {
+		t.Run(name, func(t *testing.T) {
+			a, b, sync := importApart(t, underHusband, underWife)
+			for _, name := range []string{"Lò Văn Inh", "Vi Thị Lả"} {
+				both := slices.DeleteFunc(a.residents(), func(r households.Resident) bool { return r.Name != name })
+				if (both[0].Relation == households.RelationHead) != keepsHeads {
+					slices.Reverse(both)
+				}
+				testkit.Check(t, a.Duplicates.Merge(t.Context(), auth.Officer{ID: "an"},
+					duplicates.Resident(both[0].ID), duplicates.Resident(both[1].ID)))
+			}
+			sync()
+			a.wantTally(tally{1, 2, 0})
+			b.take(list("2026-12-20", poorHusband))
+			b.take(list("2026-12-21", underWife))
+			b.wantTally(tally{1, 2, 2})
+		})
+	}
+}

@@ -74,6 +74,10 @@ func (f *doubleFinder) personOf(s *record) duplicates.Ref {
 // since they still show which households are one.
 func (f *doubleFinder) alike() (all []double) {
 	type homes [2]*record
+	type place struct {
+		list   households.ID
+		hamlet string
+	}
 	homesOf := func(d double) homes {
 		return homes{f.households.byID[d.kept.household], f.households.byID[d.other.household]}
 	}
@@ -84,11 +88,16 @@ func (f *doubleFinder) alike() (all []double) {
 		}
 	}
 	index, heads := indexOf(f.residents.live), map[[2]string][]*record{}
+	var elsewhere []double // namesakes of one year in different hamlets
+	listed := map[place]bool{}
 	for _, a := range f.residents.live {
+		listed[place{a.resident().Copy, a.hamletToday}] = true
 		for _, key := range a.searchKeys() {
 			for _, b := range index[key][:min(len(index[key]), maxNamesakes)] {
 				if a != b && (evidence(&a.person, &b.person) > 0 || a.key == b.key && a.born == b.born && hasDay(a.born)) {
 					add(a, b)
+				} else if d, ok := f.pair(a, b); ok && d.kept == a && differsOnlyInHamlet(a.person, b.person) {
+					elsewhere = append(elsewhere, d)
 				}
 			}
 		}
@@ -106,6 +115,19 @@ func (f *doubleFinder) alike() (all []double) {
 				}
 			}
 			heads[namesakes] = append(heads[namesakes], a)
+		}
+	}
+	// Lists of different hamlets have many namesakes. They are asked about only if one list has both hamlets, or if
+	// their households have another such pair.
+	pairs := map[homes]int{}
+	for _, d := range elsewhere {
+		pairs[homesOf(d)]++
+	}
+	for _, d := range elsewhere {
+		a, b := d.kept, d.other
+		if listed[place{a.resident().Copy, b.hamletToday}] || listed[place{b.resident().Copy, a.hamletToday}] ||
+			pairs[homesOf(d)] > 1 {
+			add(a, b)
 		}
 	}
 	for _, d := range all {
@@ -134,6 +156,11 @@ func (f *doubleFinder) alike() (all []double) {
 		all[i].sure = d.agrees() && (atHome || evidence(&d.kept.person, &d.other.person) >= byDate)
 	}
 	return all
+}
+
+func differsOnlyInHamlet(a, b person) bool {
+	a.hamletToday = b.hamletToday
+	return evidence(&a, &b) > 0
 }
 
 func resemblesAtHome(a, b *record) bool {
