@@ -295,6 +295,8 @@ collections:
       - {id: 6, name: TinhTrangCu, label: {vi: Tình trạng trước đó, en: Her status before}, type: text, max: 16}
       - {id: 7, name: TuNgayCu, label: {vi: Ngày trước đó, en: Its day before}, type: date}
       - {id: 8, name: HoSoCu, label: {vi: Hồ sơ trước đó, en: Her dossier before}, type: text, max: 64}
+      - {id: 9, name: HoCuaTre, label: {vi: Hộ của trẻ, en: The child's household}, type: text, max: 64, policy: review}
+      - {id: 10, name: ChaMe, label: {vi: Cha hoặc mẹ, en: Parent}, type: text, max: 64}
     sections:
       - label: {vi: Quyết định, en: Decision}
-        fields: [HoSo, QuyetDinh, CanBo, Luc, NhanKhau, TinhTrangCu, TuNgayCu, HoSoCu]
+        fields: [HoSo, QuyetDinh, CanBo, Luc, NhanKhau, TinhTrangCu, TuNgayCu, HoSoCu, HoCuaTre, ChaMe]

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -18,9 +19,11 @@ import (
 )
 
 // This file asks in the inbox about a birth or a death that one machine accepted and another dismissed, or that they
-// accepted for different residents.
+// accepted for different residents or households.
 
-var decisionFields = []string{"QuyetDinh", "NhanKhau", "CanBo", "Luc", "TinhTrangCu", "TuNgayCu", "HoSoCu"}
+var decisionFields = []string{
+	"QuyetDinh", "NhanKhau", "HoCuaTre", "ChaMe", "CanBo", "Luc", "TinhTrangCu", "TuNgayCu", "HoSoCu",
+}
 
 // decidedApart is the rule. While there is no such decision, it costs one look at the index.
 func (s *Service) decidedApart(ctx context.Context) (all []findings.Finding, err error) {
@@ -41,7 +44,11 @@ func (s *Service) decidedApart(ctx context.Context) (all []findings.Finding, err
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, s.askAbout(dispute{v, dossier, findings.Sides(v, decisionFields...), changed}))
+		d := dispute{v, dossier, findings.Sides(v, decisionFields...), changed, map[any]households.Resident{}}
+		if err := d.findParents(r); err != nil {
+			return nil, err
+		}
+		all = append(all, s.askAbout(d))
 	}
 	return all, nil
 }
@@ -52,6 +59,22 @@ type dispute struct {
 	dossier households.ID
 	sides   []findings.Side
 	changed []households.Resident
+	parents map[any]households.Resident // by a side's ChaMe, if the sides differ in the child's household
+}
+
+func (d dispute) findParents(r reader) error {
+	for _, side := range d.sides {
+		id, err := crdt.ParseRecordID(fields.Text("ChaMe").Get(side.Values))
+		if err != nil || !slices.Contains(d.record.Conflicts, "HoCuaTre") {
+			continue
+		}
+		if parent, err := r.person(id); err == nil {
+			d.parents[side.Values["ChaMe"]] = parent
+		} else if node.CodeOf(err) != node.NotFound {
+			return err
+		}
+	}
+	return nil
 }
 
 // isBirth reports whether an acceptance has added its resident. That of a death notes her earlier status.
@@ -109,11 +132,19 @@ func (s *Service) outcome(d dispute, side findings.Side) (node.Text, map[string]
 		return node.Textf("Mở lại đề xuất để chọn từ đầu", "Open the proposal again, to decide again"), values
 	}
 	p := d.changed[i]
+	parent, isPlaced := d.parents[values["ChaMe"]]
+	if isPlaced {
+		p = livingWith(parent, p)
+	}
 	who := p.Name
 	for _, detail := range []string{households.ShowDay(string(p.Born)), households.HamletName(s.cfg.Pack(), p.Hamlet)} {
 		if detail != "" {
 			who += ", " + detail
 		}
+	}
+	if isPlaced {
+		return node.Textf("Thêm trẻ %s, cùng hộ với %s", "Add the child %s, in the household of %s", who,
+			strings.TrimSpace(parent.Name+" "+parent.Born.Year())), values
 	}
 	if d.isBirth() {
 		return node.Textf("Thêm trẻ %s", "Add the child %s", who), values
@@ -130,6 +161,11 @@ func (d dispute) settling(chosen map[string]any) ([]engine.Change, error) {
 	}
 	isChosen := func(p households.Resident) bool { return p.ID.String() == decisionOf(chosen).resident }
 	changes, err := undo(d.isBirth(), slices.DeleteFunc(slices.Clone(d.changed), isChosen), decided...)
+	for _, p := range d.changed {
+		if parent, isPlaced := d.parents[chosen["ChaMe"]]; isPlaced && isChosen(p) && p != livingWith(parent, p) {
+			changes = append(changes, households.Update(p, livingWith(parent, p)))
+		}
+	}
 	return append(changes, engine.Change{
 		Collection: decisionCollection, Record: &d.record.ID, Seen: d.record.Version, Values: chosen, Anew: true,
 	}), err

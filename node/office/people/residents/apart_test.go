@@ -81,3 +81,21 @@ func TestBirthIsAskedOnlyIfTheVerdictsDiffer(t *testing.T) {
 	laptop.choose("Dismiss")
 	equal(t, "residents", []int{len(o.All(households.Residents)), len(laptop.All(households.Residents))}, []int{5, 4})
 }
+
+func TestBirthAcceptedIntoTwoHouseholdsIsAsked(t *testing.T) {
+	for _, hamlet := range []string{"Nà Mẫu", "Nà Ca"} {
+		t.Run(hamlet, func(t *testing.T) {
+			o := newOffice(t)
+			birth := o.finished(birthProcedure, values{"TenTre": "Nông Thị Bé", "TenMe": my, "TenCha": pao})
+			laptop := o.decideApart(birth, o.my, Accepted, o.namesake)
+			o.choose(hamlet)
+			o.world.Sync(o.Node, laptop.Node)
+			want := map[string][]string{
+				"Nà Mẫu": {o.home.String(), hamlet, "Cháu"}, "Nà Ca": {o.otherHome.String(), hamlet, ""},
+			}[hamlet]
+			child := laptop.resident(households.IDOf("c/"+commune, households.Residents, birth))
+			equal(t, "the child", []string{child.Household.String(), child.Hamlet, child.Relation}, want)
+			equal(t, "questions", len(laptop.inbox()), 0)
+		})
+	}
+}

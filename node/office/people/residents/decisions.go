@@ -110,7 +110,7 @@ func (s *Service) Decide(
 	event := current.Events[0]
 	values := map[string]any{
 		"HoSo": event.Dossier, "QuyetDinh": string(said.Verdict), "CanBo": by.Name, "Luc": s.cfg.Now().UnixMilli(),
-		"NhanKhau": nil, "TinhTrangCu": nil, "TuNgayCu": nil, "HoSoCu": nil,
+		"NhanKhau": nil, "TinhTrangCu": nil, "TuNgayCu": nil, "HoSoCu": nil, "HoCuaTre": nil, "ChaMe": nil,
 	}
 	var changes []engine.Change
 	switch {
@@ -138,6 +138,7 @@ func (s *Service) accept(
 	if event.Kind == birth {
 		parent, err := r.person(id)
 		values["NhanKhau"] = households.IDOf(s.cfg.Scope, households.Residents, event.Dossier).String()
+		values["HoCuaTre"], values["ChaMe"] = parent.Household.String(), candidate
 		return []engine.Change{households.Create(event.Dossier, child(event, dossier, parent))}, err
 	}
 	chosen, err := r.resident(r.recordWithNumber(id, event.Number))

@@ -247,13 +247,19 @@ func (r reader) parents(dossier map[string]any) (people []households.Resident, s
 
 // child returns the resident whom a birth adds to a parent's household.
 func child(event LifeEvent, dossier *engine.View, parent households.Resident) households.Resident {
+	return livingWith(parent, households.Resident{
+		Name: event.Name, Born: households.Born(event.Born), Number: event.Number,
+		Sex: fields.Text("GioiTinhTre").Get(dossier.Values), Ethnicity: fields.Text("DanTocTre").Get(dossier.Values),
+		Hamlet: fields.Text(households.FieldHamlet).Get(dossier.Values), Dossier: dossier.ID,
+	})
+}
+
+// livingWith returns a child as a member of her parent's household.
+func livingWith(parent, child households.Resident) households.Resident {
 	relations := map[string]string{
 		households.RelationHead: "Con", "Vợ": "Con", "Chồng": "Con", "Con": "Cháu", "Con dâu": "Cháu", "Con rể": "Cháu",
 	}
-	return households.Resident{
-		Name: event.Name, Born: households.Born(event.Born), Number: event.Number,
-		Sex: fields.Text("GioiTinhTre").Get(dossier.Values), Ethnicity: fields.Text("DanTocTre").Get(dossier.Values),
-		Household: parent.Household, Relation: relations[parent.Relation],
-		Hamlet: cmp.Or(parent.Hamlet, fields.Text(households.FieldHamlet).Get(dossier.Values)), Dossier: dossier.ID,
-	}
+	child.Household, child.Relation = parent.Household, relations[parent.Relation]
+	child.Hamlet = cmp.Or(parent.Hamlet, child.Hamlet)
+	return child
 }
