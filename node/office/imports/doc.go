@@ -47,6 +47,8 @@ type Row struct {
 	FormerKeys []string
 	// Commune is the code of the commune that the row names. It is empty unless Job.Communes has found one.
 	Commune string
+	// Corrects means that a person has chosen the row as the correction of a record that it resembles.
+	Corrects bool
 }
 
 // State is the result of importing a row.

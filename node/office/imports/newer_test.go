@@ -79,3 +79,14 @@ func TestACommandNamesTheRowsThatThePageWouldAskAbout(t *testing.T) {
 		t.Errorf("%d rows are new and %d unchanged, with the notes %v", r.Created, r.Unchanged, r.Notes)
 	}
 }
+
+func TestARowThatSheHasChosenAsACorrectionIsNotAskedAboutAgain(t *testing.T) {
+	o, page := newOffice(t), imports.EngineSink{Cautious: true}
+	o.Create("dossiers", map[string]any{"ChuHoSo": "Lò An", "MaTTHC": "1.001193", "DiaChi": "a"})
+	list := "Họ và tên;Địa chỉ;Mã TTHC\nLò An;b;1.001193\n"
+	asked := o.compared("dossiers", list, imports.Decisions{}, page).Similar
+	r := o.compared("dossiers", list, imports.Decisions{Seen: asked.Version, All: imports.Update}, page)
+	if r.Changed != 1 {
+		t.Errorf("the row is held back by %+v", r.Holds)
+	}
+}

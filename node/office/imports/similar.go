@@ -209,6 +209,6 @@ func (v *converter) followComparison(j *judged) {
 	if _, isHeld := v.held[j.Number]; isHeld {
 		j.fate, j.findings = resembles, []RowError{*similarRow.found()}
 	} else if key, ok := v.newKeys[j.Number]; ok {
-		j.Key, j.FormerKeys, j.isRedirected = key, nil, true
+		j.Key, j.FormerKeys, j.isRedirected, j.Corrects = key, nil, true, isRecordID(key)
 	}
 }

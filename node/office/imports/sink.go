@@ -29,7 +29,7 @@ func (s EngineSink) Upsert(ctx context.Context, rows []Row) ([]Outcome, error) {
 	for i, row := range rows {
 		in[i] = engine.Row{Key: row.Key, Values: row.Values, Defaults: row.Defaults, Allow: s.Allow}
 		in[i].Mark, in[i].Cautious, in[i].Overwrite = row.Mark, s.Cautious, s.Overwrite
-		in[i].FormerKeys = row.FormerKeys
+		in[i].FormerKeys, in[i].Corrects = row.FormerKeys, row.Corrects
 	}
 	if s.Complete != nil {
 		if err := s.Complete(s.Collection, in); err != nil {

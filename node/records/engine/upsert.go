@@ -39,6 +39,7 @@ type Row struct {
 	Mark      string
 	Cautious  bool // hold the row back for any concern
 	Overwrite bool // hold it back for none
+	Corrects  bool // a person has seen the values that it replaces, and has chosen it
 
 	// CorrectsDeadline means that a later deadline in the row replaces the stored one, and is no extension.
 	CorrectsDeadline bool

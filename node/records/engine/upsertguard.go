@@ -126,6 +126,9 @@ func (w *writer) concerns(
 func (w *writer) losses(c *schema.Collection, row Row, t *touched, given map[string]any) (_ []Concern, err error) {
 	var earlier map[uint32][]string
 	compared := w.comparison(c, t.before.Values, given)
+	if row.Corrects {
+		return rowversion.Losses(compared, nil, nil), nil
+	}
 	if row.Cautious && rowversion.Differences(compared) != nil {
 		earlier, err = everWritten(w.tx, c.ID, t.record.Ref.ID())
 	}
