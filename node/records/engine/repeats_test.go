@@ -204,3 +204,13 @@ func TestRepeatedImportLeavesNoStaleIndexWhenItsLogLosesAFork(t *testing.T) {
 		meetAndExpect(b.describeImported(), b)
 	})
 }
+
+func TestAnImportDoesNotReplaceAValueThatWasTypedMeanwhile(t *testing.T) {
+	importers(t, func(a, b, c *peer) {
+		a.importRow("road", "old")
+		b.pull(a)
+		a.edit(importedID, "", map[string]any{"note": "typed"})
+		b.importRow("bridge", "listed")
+		meetAndExpect("bridge typed [land]", c, b, a)
+	})
+}
