@@ -29,7 +29,8 @@ func (o *jobsOffice) numberDocuments() {
 
 func (o *jobsOffice) registerAndAnswer() {
 	subject := `"TrichYeu": ` + asJSON(o.subject())
-	o.requests(`POST collections/documents/records {"values": {"CoQuan": "UBND tỉnh", `+subject+"}}", `"id":"(?P<letter>\w+)"`,
+	o.requests(`POST collections/documents/records {"values": {"CoQuan": "UBND tỉnh", `+subject+"}}",
+		`"id":"(?P<letter>\w+)"`,
 		`POST collections/outgoing/records {"values": {"Loai": "BC", "NguoiKy": "Hoàng Văn Mẫu", `+subject+"}}",
 		`"id":"(?P<answer>\w+)"`)()
 	o.step(o.t, "outgoing", o.noted["answer"], "sign", nil)

@@ -69,7 +69,8 @@ const nextRelease = "90.0.0"
 // and signing the running one aren't timed.
 func (o *jobsOffice) makeRelease() {
 	key, running := filepath.Join(o.folder, "release-key"), testkit.Must(program())
-	o.noted["key"] = strings.TrimSpace(toolOutput(o.t, passphrase, running, "update", "key", "--key", key, "--password-stdin"))
+	public := toolOutput(o.t, passphrase, running, "update", "key", "--key", key, "--password-stdin")
+	o.noted["key"] = strings.TrimSpace(public)
 	sign := func(version, file string, more ...string) {
 		o.commandAs(passphrase, anything, append([]string{
 			"update", "sign", "--key", key, "--password-stdin", "--version", version,
