@@ -40,12 +40,12 @@ func (p *Plan) findGap(own []imports.Row) error {
 	if p.System.Until != "" && p.System.Until < dayBefore(covered) && !p.by.NoReceipts {
 		p.Gap = Days{next, dayBefore(begin)}
 	}
-	for _, run := range p.emptyRuns(own, calendar.IsOpen) {
-		if s.UntilMS == 0 || run.from.Format(time.DateOnly) < p.list.day(s.FromMS) {
-			covered = run.end
-		}
-		if s.UntilMS > 0 && next <= dayBefore(run.end) && !p.by.NoReceipts {
-			p.Gap = Days{cmp.Or(p.Gap.From, max(next, run.from.Format(time.DateOnly))), dayBefore(run.end)}
+	isReached := func(day string) bool { return s.UntilMS > 0 && p.list.day(s.FromMS) <= day && day < next }
+	for _, run := range p.emptyRuns(own, begin, calendar.IsOpen, isReached) {
+		if from := run.from.Format(time.DateOnly); s.UntilMS == 0 || from < next {
+			covered = afterWork(run.end)
+		} else if !p.by.NoReceipts {
+			p.Gap = Days{cmp.Or(p.Gap.From, from), dayBefore(run.end)}
 		}
 	}
 	switch {
@@ -63,31 +63,36 @@ func (p *Plan) findGap(own []imports.Row) error {
 	return nil
 }
 
-// emptyRun is some days without a receipt, between two days that have one.
+// emptyRun is some days that have no receipt, and that no earlier list has reached.
 type emptyRun struct {
-	from, end time.Time // end is the day of the next receipt
+	from, end time.Time // end is the day after them
 	workDays  int
 }
 
 // emptyRuns returns the runs that are too long for chance: at the list's own rate, they would have had ten receipts.
-// No day counts for more than that, so a rush makes no quiet week suspect.
-func (p *Plan) emptyRuns(own []imports.Row, isOpen func(time.Time) bool) (runs []emptyRun) {
+// No day counts for more than that, so a rush makes no quiet week suspect. Days before the list's beginning don't
+// count, though it may have an open dossier from then.
+func (p *Plan) emptyRuns(
+	own []imports.Row, begin time.Time, isOpen func(time.Time) bool, isReached func(day string) bool,
+) (runs []emptyRun) {
 	const many = 10
 	receipts, firstMS := map[string]int{}, p.exportedMS
 	for _, row := range own {
 		ms := p.receivedMS(row)
 		receipts[p.list.day(ms)], firstMS = receipts[p.list.day(ms)]+1, earliest(firstMS, ms)
 	}
-	var run emptyRun
+	run := emptyRun{from: p.list.at(max(firstMS, begin.UnixMilli()))}
 	total, workDays, last := 0, 0, p.list.day(p.exportedMS)
-	for day := p.list.at(firstMS); day.Format(time.DateOnly) <= last; day = day.AddDate(0, 0, 1) {
+	for day := run.from; day.Format(time.DateOnly) <= last; day = day.AddDate(0, 0, 1) {
 		n := receipts[day.Format(time.DateOnly)]
 		if isOpen(day) {
-			workDays, run.workDays = workDays+1, run.workDays+1-min(n, 1)
+			workDays++
 		}
-		if n > 0 {
+		if n > 0 || isReached(day.Format(time.DateOnly)) {
 			run.end, total = day, total+min(n, many)
 			runs, run = append(runs, run), emptyRun{from: day.AddDate(0, 0, 1)}
+		} else if isOpen(day) {
+			run.workDays++
 		}
 	}
 	return slices.DeleteFunc(runs, func(r emptyRun) bool { return r.workDays == 0 || r.workDays*total < many*workDays })

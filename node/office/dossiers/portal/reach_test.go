@@ -392,3 +392,23 @@ func TestTheDaysBetweenTwoMachinesFirstListsAreNotReached(t *testing.T) {
 	sync()
 	want(t, "the reach", []string{box.systems()[0].From, box.portalReach()}, []string{"2026-11-17", "2026-11-17"})
 }
+
+// stillOpen is a dossier of 12 October, which a list of later days has because it isn't finished.
+const stillOpen = "H04.1-261012-0001,Vi Thị Lan,Đăng ký khai sinh,12/10/2026 08:00,Đang xử lý,30/11/2026"
+
+func TestAWeeksListWithAnOldOpenDossierSkipsNoWeekend(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.click(m.read("Ngày xuất: 13/11/2026 18:00,,,,,,,,\n" + columns +
+		strings.Join(append(busyDays(9, 10, 11, 12, 13), stillOpen), "\n") + "\n"))
+	want(t, "the reach", []string{m.systems()[0].From, m.portalReach()}, []string{"2026-11-07", "2026-11-13"})
+	p := m.preview(nil, append(busyDays(16, 17, 18, 19, 20), stillOpen)...)
+	want(t, "the skipped days", p.Gap, portal.Days{})
+}
+
+func TestOldOpenDossiersDoNotMoveAListsStatedBeginning(t *testing.T) {
+	m, _, _ := newMachines(t)
+	later := strings.NewReplacer("261012", "261105", "12/10", "05/11").Replace(stillOpen)
+	m.click(m.read("Từ ngày 09/11/2026,,,,,,,,\n" + columns +
+		strings.Join(append(busyDays(9, 10, 11, 12, 13), stillOpen, later), "\n") + "\n"))
+	want(t, "the beginning", m.systems()[0].From, "2026-11-09")
+}
