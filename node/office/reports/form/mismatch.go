@@ -27,10 +27,11 @@ func (f *Form) Mismatch(content []byte, from, to string, recurs bool) error {
 	copied := &Form{}
 	copied.readTitle(sheets[f.Tables[0].Sheet], f.Tables[0].top)
 	stamp, err := periodIn(content)
+	namesPeriod := copied.From == from && copied.To == to
 	switch {
 	case err != nil:
 		return err
-	case copied.From == from && copied.To == to:
+	case namesPeriod:
 	case copied.From != "" && (copied.From != f.From || copied.To != f.To):
 		return differs(showPeriod(copied.From, copied.To), showPeriod(from, to))
 	case Plain(copied.Title) != Plain(f.Title) && !strings.Contains(f.Title, "…") && !strings.Contains(f.Title, ".."):
@@ -39,9 +40,6 @@ func (f *Form) Mismatch(content []byte, from, to string, recurs bool) error {
 		return node.Errorf(node.Conflict, "Tệp này được tải về từ báo cáo kỳ %s, còn báo cáo này là kỳ %s.",
 			"this file was downloaded from the report for %s, and this one is for %s",
 			showPeriod(stamp[0], stamp[1]), showPeriod(from, to))
-	case stamp == nil && recurs:
-		return node.Errorf(node.Conflict, "Tệp này không ghi kỳ báo cáo. Hãy xem lại có đúng là số liệu kỳ %s không.",
-			"this file names no period; check that its figures are those for %s", showPeriod(from, to))
 	}
 	for _, t := range f.Tables {
 		own, ownText := f.sheets[t.Sheet].unitAbove(t.top, t.left)
@@ -54,6 +52,10 @@ func (f *Form) Mismatch(content []byte, from, to string, recurs bool) error {
 		if in.Unit != "" && oneLine(c.text) == oneLine(in.Unit) && Plain(other.text) != Plain(c.text) {
 			return differs(other.text, c.text)
 		}
+	}
+	if recurs && !namesPeriod && stamp == nil { // It comes last, since one confirmation ends all checks.
+		return node.Errorf(node.Conflict, "Tệp này không ghi kỳ báo cáo. Hãy xem lại có đúng là số liệu kỳ %s không.",
+			"this file names no period; check that its figures are those for %s", showPeriod(from, to))
 	}
 	return nil
 }

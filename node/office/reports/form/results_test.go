@@ -160,6 +160,10 @@ func TestAWorkbookForAnotherPeriodOrUnitIsQuestioned(t *testing.T) {
 			t.Errorf("%q for %q: %v", c.new, c.old, err)
 		}
 	}
+	inDong := f.Mismatch(drawn(strings.Replace(sketch, "triệu ", "", 1)), "2026-12-01", "2026-12-31", true)
+	if !strings.Contains(fmt.Sprint(inDong), "triệu") {
+		t.Errorf("an undated copy of a recurring form in another unit: %v", inDong)
+	}
 	f = asProposed(sampleForm("last-months-file"))
 	err := f.Mismatch(sampleForm("last-months-file-filled"), f.From, f.To, false)
 	if !strings.Contains(fmt.Sprint(err), "30/11") {
