@@ -3,6 +3,7 @@ package privacy
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -82,11 +83,14 @@ func (s *Service) leftSheets() (missed []missedRecord, err error) {
 			orders[sheet] = append(orders[sheet], order)
 		}
 	}
-	var sheets []record
-	err = s.each(context.Background(), s.cfg.OfficeScope, only(handouts.Sheets), func(r record) {
-		if orders[s.sheetOf(r)] != nil {
-			sheets = append(sheets, r)
-		}
+	key := fmt.Sprint(s.cfg.Unfiltered.Revision(handouts.Sheets), orders) // A tick has no sheet read again.
+	sheets, err := s.cache.signed.Get(key, func() (found []record, err error) {
+		err = s.each(context.Background(), s.cfg.OfficeScope, only(handouts.Sheets), func(r record) {
+			if orders[s.sheetOf(r)] != nil {
+				found = append(found, r)
+			}
+		})
+		return found, err
 	})
 	for _, r := range sheets {
 		left, failed := s.ifLeft(r.ref())

@@ -2,6 +2,7 @@ package privacy
 
 import (
 	"crypto/rand"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -145,4 +146,30 @@ func TestAnOfficerDecidesAboutTheSignedSheetThatEachErasureLeaves(t *testing.T) 
 	o.wantMissed(0, sheet)
 	check(t, o.erase("theo đơn", sheet))
 	o.wantMissed(0)
+}
+
+func TestASaveInAHandoutReadsNoSignedSheetAgain(t *testing.T) {
+	const hamlets = 30
+	o := newOffice(t)
+	_, home := o.copied(households.Households, households.Household{Head: "Lý A Sử", Hamlet: "Hạ"})
+	env := part.Env{Unfiltered: o.box.Engine, Pack: o.cfg.Pack, Scope: o.cfg.OfficeScope, Now: o.Now, Rand: rand.Reader}
+	s := &handouts.Service{Env: env, Roll: benefits.New(benefits.Config{Env: env}).Roll}
+	in := handouts.NewHandout{Key: "key", Title: "Quà Tết", From: households.Households, Money: "600000"}
+	id := testkit.Must(s.Make(t.Context(), "Hoa", in, []string{home.String()})).ID
+	for i := range hamlets {
+		action := handouts.HandoutAction{Action: "sheet", Hamlet: fmt.Sprint("Tổ ", i)}
+		testkit.Must(s.Act(t.Context(), "Hoa", id, action))
+	}
+	add := func(person string) {
+		row := households.IDOf(o.cfg.OfficeScope, handouts.Entries, person).String()
+		action := handouts.HandoutAction{Action: "add", Rows: map[string]int64{row: 0}, Receiver: person, Hamlet: "Hạ"}
+		testkit.Must(s.Act(t.Context(), "Hoa", id, action))
+	}
+	add(name)
+	check(t, o.erase("theo đơn", o.mentionsOf(o.dossier(name))...))
+	o.questions()
+	add("Hà Văn Xa")
+	if reads := o.box.Reads(func() { o.questions() }); reads >= hamlets {
+		t.Errorf("the inbox takes %d reads after one save, with %d sheets", reads, hamlets)
+	}
 }

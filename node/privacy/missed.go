@@ -69,6 +69,7 @@ type missedCache struct {
 	reasons []missedRecord // for reopening a book
 
 	handouts memo.Mark[uint64]
+	signed   memo.Cache[string, []record] // the sheets with an erased row, whether erased or not
 	sheets   []missedRecord
 
 	dossiers map[string]map[string]*erasedDossier // by collection and portal code
