@@ -409,6 +409,5 @@ func (d *Desk) Ending(id string, c *schema.Collection, values map[string]any) (*
 	if err != nil {
 		return nil, err
 	}
-	_, ended, _ := c.Fact(facts.RoundAt(c, values, d.period(r, &sources.Plan{}).Until.UnixMilli()-1))
-	return ended, nil
+	return facts.EndingBefore(c, values, d.period(r, &sources.Plan{}).Until.UnixMilli()), nil
 }

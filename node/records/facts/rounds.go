@@ -57,15 +57,24 @@ func LastRound(c *schema.Collection, values map[string]any) map[string]any {
 	return RoundAt(c, values, math.MaxInt64)
 }
 
-// KeepsEnding reports whether a record's ending would still count if the work were reopened at a moment. A date
-// of ending is a mistake, and isn't kept, if the status is an open one or the work was received in a later month.
+// KeepsEnding reports whether a record's ending would still count if the work were reopened at a moment.
 func KeepsEnding(c *schema.Collection, values map[string]any, ms int64) bool {
+	ended := trueEnding(c, values)
+	return ended != nil && monthOf(c, *ended) < monthOf(c, ms)
+}
+
+// trueEnding returns the ending that a reopening may keep, or nil. A date of ending is a mistake if the status is an
+// open one or the work was received in a later month.
+func trueEnding(c *schema.Collection, values map[string]any) *int64 {
 	endings, _ := c.ReopeningFields()
 	received, ended, _ := c.Fact(values)
 	if endings == "" || ended == nil || !c.Closed(values) || c.IsPrepared(values) {
-		return false
+		return nil
 	}
-	return monthOf(c, *cmp.Or(received, ended)) <= monthOf(c, *ended) && monthOf(c, *ended) < monthOf(c, ms)
+	if monthOf(c, *cmp.Or(received, ended)) > monthOf(c, *ended) {
+		return nil
+	}
+	return ended
 }
 
 // DescribeReopening says how a record would count if it were reopened at a moment. It returns false if the record has
@@ -102,24 +111,33 @@ func Reopen(c *schema.Collection, before, change map[string]any, ms int64) error
 			rounds[len(rounds)-1][m.When.Field] = change[m.When.Field]
 		}
 	}
-	var lines []string
-	kept := fieldsOfRound(c)
+	lines := interimLines(c, before)
 	for _, round := range rounds {
-		maps.DeleteFunc(round, func(name string, value any) bool { return value == nil || kept[name] == nil })
-		line, err := json.Marshal(round)
+		line, err := encodeEnding(c, round)
 		if err != nil {
-			return fmt.Errorf("encode an ending: %w", err)
+			return err
 		}
 		lines = append(lines, string(line))
 	}
 	endings, reopened := c.ReopeningFields()
-	change[endings], change[reopened] = lines, ms
+	change[endings], change[reopened] = lines[max(0, len(lines)-schema.MaxItems):], ms
 	for _, name := range []string{c.FirstDueField(), extensionField(c)} {
 		if before[name] != nil || change[name] != nil {
 			change[name] = nil
 		}
 	}
 	return nil
+}
+
+// encodeEnding returns the line that keeps a round's ending.
+func encodeEnding(c *schema.Collection, round map[string]any) ([]byte, error) {
+	kept, round := fieldsOfRound(c), maps.Clone(round)
+	maps.DeleteFunc(round, func(name string, value any) bool { return value == nil || kept[name] == nil })
+	line, err := json.Marshal(round)
+	if err != nil {
+		return nil, fmt.Errorf("encode an ending: %w", err)
+	}
+	return line, nil
 }
 
 // storedRounds returns a copy of a record for each earlier ending, and one for the present.
@@ -129,7 +147,7 @@ func Reopen(c *schema.Collection, before, change map[string]any, ms int64) error
 func storedRounds(c *schema.Collection, values map[string]any) (rounds []map[string]any) {
 	endings, reopened := c.ReopeningFields()
 	lines, _ := values[endings].([]string)
-	if len(lines) == 0 {
+	if len(lines) == len(interimLines(c, values)) {
 		return nil
 	}
 	present := maps.Clone(values)

@@ -17,8 +17,11 @@ import (
 // the officer gives with the save stays, but only a leader can give a dossier another one.
 func (s *saving) reopen(context.Context) error {
 	now := s.Desk.Now()
-	if s.id == nil || !facts.KeepsEnding(s.c, s.before, now.UnixMilli()) || s.c.Done(s.after()) {
+	if s.id == nil || s.c.KPI == nil || s.c.Done(s.after()) {
 		return nil
+	}
+	if !facts.KeepsEnding(s.c, s.before, now.UnixMilli()) {
+		return facts.KeepInterim(s.c, s.before, s.said, now.UnixMilli())
 	}
 	if !s.givesDeadline || s.c.Waiting(s.before) { // The end of a wait has only moved the old deadline.
 		term, err := s.newTerm(now)

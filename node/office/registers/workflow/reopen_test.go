@@ -8,6 +8,9 @@ import (
 
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
+	reportform "github.com/vungxa/vungxa/node/office/reports/form"
+	"github.com/vungxa/vungxa/node/office/reports/sources"
+	"github.com/vungxa/vungxa/node/office/reports/stock"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/views"
 	"github.com/vungxa/vungxa/node/records/views/figures"
@@ -246,4 +249,53 @@ func TestOnlyALeaderGivesAReopenedDossierAnotherDeadline(t *testing.T) {
 	testkit.Check(t, r.edit(chairman, change))
 	r.has(change)
 	r.countsIn(november, "received in_time")
+}
+
+func TestAReportThatEndsInMidMonthKeepsAnEndingThatIsReopenedAfterIt(t *testing.T) {
+	r := signedDossier(t)
+	correctAddress(r.after(4*day), clerk)
+	sign(r.after(5*day), chairman)
+	pack := testkit.Pack(t)
+	sheet := testkit.Must(stock.Bytes(`!Lĩnh vực|Hồ sơ tiếp nhận|<|Hồ sơ đã giải quyết|<|Hồ sơ đang giải quyết
+!^|Tổng số|Kỳ trước|Tổng số|Quá hạn|^
+|Tư pháp - hộ tịch|||||`))
+	plan := testkit.Must(sources.Understand(testkit.Must(reportform.Read(sheet, nil)), pack))
+	at := func(day int) time.Time { return time.Date(2026, 11, day, 0, 0, 0, 0, pack.Zone()) }
+	check := func() {
+		t.Helper()
+		for days, want := range map[[2]int]string{
+			{23, 25}: "B3=1|C3=0|D3=1|E3=0|F3=0",
+			{25, 28}: "B3=1|C3=1|D3=0|E3=0|F3=1",
+			{25, 31}: "B3=1|C3=1|D3=1|E3=1|F3=0",
+			{23, 31}: "B3=1|C3=0|D3=1|E3=1|F3=0",
+		} {
+			got, period := reportform.Values{}, sources.Period{From: at(days[0]), Until: at(days[1])}
+			for cell, found := range testkit.Must(plan.Count(r.node, period, "Xã Thử", nil)) {
+				got[cell] = found.Value
+			}
+			if got.Encode() != want {
+				t.Errorf("the days %v have %s, want %s", days, got.Encode(), want)
+			}
+		}
+	}
+	check()
+	r.countsIn(november, "received late")
+	form(values{"DiaChi": "Thôn Nà Hai"})(r.after(14*day), clerk)
+	check()
+	r.checkIndex()
+}
+
+func TestTwoMachinesThatReopenApartInTheMonthOfTheEndingAskNothing(t *testing.T) {
+	for name, c := range reopenings {
+		t.Run(name, func(t *testing.T) {
+			r := c.start(t).withDeputy().after(4 * day)
+			other, _, _ := apart(r, c.reopen, after(day, c.reopen))
+			for _, machine := range []*record{r, other} {
+				if conflicts := machine.view().Conflicts; len(conflicts) > 0 {
+					t.Errorf("these fields conflict: %v", conflicts)
+				}
+				machine.countsIn(november, "received open overdue")
+			}
+		})
+	}
 }

@@ -181,19 +181,20 @@ func (c *counter) isHamlet(t *tally) bool {
 }
 
 func (c *counter) newRecord(r *register, id crdt.RecordID, madeMS int64, values map[string]any) *record {
-	read := func(values map[string]any) *record {
-		of := r.collection
-		return &record{
-			id: id, madeMS: madeMS, of: of, values: of.Groupable(values), state: facts.Stored(of, values),
-			unknown: facts.Unknown(of, values),
-		}
-	}
-	x := read(values)
+	x := record{id: id, madeMS: madeMS, of: r.collection}.with(values)
 	x.hamlet = sync.OnceValue(func() string { return form.Plain(c.hamletToday(r, x.values)) })
 	for _, round := range facts.Rounds(r.collection, values) {
-		x.rounds = append(x.rounds, read(round))
+		x.rounds = append(x.rounds, x.with(round))
 	}
 	return x
+}
+
+// with returns the record, or one of its rounds, as some values describe it.
+func (x record) with(values map[string]any) *record {
+	return &record{
+		id: x.id, madeMS: x.madeMS, of: x.of, values: x.of.Groupable(values), state: facts.Stored(x.of, values),
+		unknown: facts.Unknown(x.of, values),
+	}
 }
 
 // count adds a register's records to the cells that count it, as their register or their book.
@@ -288,6 +289,13 @@ func (c *counter) finish(t *tally) {
 // times returns how often a source counts a record. Reopened work counts once in each round, and its amounts once.
 func (c *counter) times(s *Source, x *record) (n int64) {
 	rounds := x.rounds
+	from, until := c.span(s)
+	if cut := facts.RoundsCutAt(x.of, x.values, from, until); cut != nil {
+		rounds = nil
+		for _, round := range cut {
+			rounds = append(rounds, x.with(round))
+		}
+	}
 	if rounds == nil || s.stage == "" && s.date != x.of.KPI.Resolved {
 		rounds = []*record{x}
 	}
