@@ -106,6 +106,7 @@ func (o *Office) reopenWith(choice string, text node.Text, id sheetID, st state,
 		},
 		Apply: func(ctx context.Context, caller route.Caller) error {
 			reopening := content{ScoreRequest: ScoreRequest{Kind: reopen, Reason: text.VI}, By: caller.Officer.ID}
+			reopening.ends = st.standing()
 			var changes []engine.Change
 			for i, next := range append([]content{reopening}, then...) {
 				change, err := newStep(id, st.nextPosition()+int64(i), next)

@@ -160,9 +160,10 @@ func (m *machine) step(by, collection string, id crdt.RecordID, change values, s
 	m.save(by, engine.Change{Collection: collection, Record: &id, Values: change})
 }
 
-// edit saves a change as the form does, with the step that the workflow adds to it.
+// edit saves a change with the step that the workflow adds to it. It does so as a program, which is never refused.
 func (m *machine) edit(by, collection string, id crdt.RecordID, change values) {
 	office := workflow.Office{Desk: &counter.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}, Me: m.as(by).Officer}
+	office.Relays = true
 	for _, officer := range m.people {
 		office.Officers = append(office.Officers, m.as(officer.ID).Officer)
 	}

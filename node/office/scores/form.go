@@ -41,6 +41,13 @@ func (o *Office) Form(ctx context.Context, caller route.Caller, path *SheetPath)
 		return form, err
 	}
 	values, id := r.formValues(row, letterhead), stock.ScoreMonth
+	short, err := o.shortSources(r)
+	if err != nil {
+		return form, err
+	}
+	for _, source := range short {
+		values.Texts["GhiChu"] = strings.TrimSpace(values.Texts["GhiChu"] + " " + source.Says.VI)
+	}
 	form.Name = "mau-01-" + path.Period + ".docx"
 	if r.period.isYear() {
 		id, form.Name = stock.ScoreYear, "mau-02-"+path.Period+".docx"

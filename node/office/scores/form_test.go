@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/formats/docx/docxtest"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/testkit"
 )
@@ -120,4 +121,15 @@ func TestAYearIsOutdatedIfItsHeadCouldNotSeeItsPaper(t *testing.T) {
 	decision.Assessment.Paper, decision.Reason = nil, "Không có phiếu giấy"
 	testkit.Check(t, m.try("head", "2026", "lan", decision))
 	testkit.Equal(t, "removed on purpose", m.sheetIn("2026", "lan").Outdated, false)
+}
+
+func TestBothFormsSayThatTheListsMissAPartOfTheirPeriod(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(20)
+	m.wantForm(december, "!Số liệu từ")
+	source := portallists.System{ID: "a", Name: "Cổng", FromMS: day(3), UntilMS: day(10)}
+	testkit.Check(t, portallists.SaveSystem(t.Context(), m.node, "Lan", source))
+	for _, period := range []string{december, "2026"} {
+		m.wantForm(period, "Số liệu từ Cổng chỉ có từ ngày 03/12/2026.", "Số liệu từ Cổng mới có đến ngày 10/12/2026.")
+	}
 }

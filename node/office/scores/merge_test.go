@@ -55,3 +55,36 @@ func TestPartsGivenApartStayWithinTheWhole(t *testing.T) {
 		}
 	}
 }
+
+func TestReopeningASheetEndsOnlyTheSubmissionsThatItsAuthorSaw(t *testing.T) {
+	submits := func(m *machine) { m.take("lan", "lan", m.submission(december, "lan")) }
+	returns := func(m *machine) { m.take("head", "lan", ScoreRequest{Kind: reopen, Reason: "Ghi thêm"}) }
+	for _, confirms := range []bool{false, true} {
+		reopens := func(m *machine) {
+			if submits(m); confirms {
+				m.take("head", "lan", m.confirmation(december, "lan"))
+			}
+			returns(m)
+		}
+		for _, acts := range [][2]func(*machine){{reopens, submits}, {submits, reopens}} {
+			box := newScoringOffice(t)
+			box.goTo(20)
+			for _, m := range box.apart(acts[0], acts[1]) {
+				if got := m.sheet("lan").Status; got != submitted {
+					t.Fatalf("after the sync it is %s, want it submitted", got)
+				}
+				if returns(m); m.sheet("lan").Status != open {
+					t.Errorf("it is %s after a reopening that has seen everything", m.sheet("lan").Status)
+				}
+			}
+		}
+	}
+}
+
+func TestAReopeningOfAnEarlierReleaseEndsEverySubmission(t *testing.T) {
+	steps := []step{{position: 1}, {position: 1}, {position: 2}}
+	steps[0].Kind, steps[1].Kind, steps[2].Kind = submit, submit, withdraw
+	if got := replay(steps).status(); got != open {
+		t.Errorf("the sheet is %s, want it open", got)
+	}
+}

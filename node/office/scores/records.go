@@ -39,6 +39,7 @@ var (
 		Kind     fields.Text   `field:"Buoc"`
 		Grade    fields.Text   `field:"XepLoai"` // of a year's confirmation, for the province to count
 		Content  fields.List   `field:"NoiDung"`
+		Ends     fields.List   `field:"KetThuc"` // of a reopening; without it, it ends every submission before it
 	}]("score_steps", keeper)
 
 	storedRules = fields.Declare[struct {

@@ -100,6 +100,8 @@ type content struct {
 	DropsPaper bool `json:"drops_paper,omitempty"`
 	// Replaces is set in the copy of a statement whose words were erased.
 	Replaces *replaced `json:"replaces,omitempty"`
+
+	ends []string // of a reopening: the IDs of the steps that it ends, which are stored unencrypted
 }
 
 // replaced is what a copy keeps of the step whose place it has taken.
@@ -119,7 +121,7 @@ type step struct {
 
 func stepOf(record engine.Placed) step {
 	s := step{record: record, position: storedSteps.Position.Get(record.Values)}
-	s.Kind = storedSteps.Kind.Get(record.Values)
+	s.Kind, s.ends = storedSteps.Kind.Get(record.Values), storedSteps.Ends.Get(record.Values)
 	return s
 }
 
@@ -187,8 +189,9 @@ func replayViews(views []*engine.View) (map[sheetID]state, error) {
 type state struct {
 	steps        []step // in order
 	locked       bool
-	submission   *step // nil while it is open
-	confirmation *step // nil unless it is confirmed
+	submission   *step   // nil while it is open
+	confirmation *step   // nil unless it is confirmed
+	submissions  []*step // that no reopening has ended
 	own          ScoreAssessment
 	statements   []step
 	marks        map[string]ScoreMark // by line
@@ -213,12 +216,18 @@ func replay(steps []step) state {
 			retracted[s.Line] = true
 		case s.Kind == mark && s.Mark != nil:
 			st.marks[s.Line] = *s.Mark
-		case s.Kind == submit && st.confirmation == nil:
-			st.submission, st.own = s, s.assessment()
+		case s.Kind == submit:
+			st.submissions = append(st.submissions, s)
 		case s.Kind == confirm && st.confirmation == nil:
 			st.confirmation = s
 		case s.Kind == reopen, s.Kind == withdraw && st.confirmation == nil:
 			st.submission, st.confirmation = nil, nil
+			st.submissions = slices.DeleteFunc(st.submissions, func(seen *step) bool {
+				return len(s.ends) == 0 || slices.Contains(s.ends, seen.record.ID.String())
+			})
+		}
+		if n := len(st.submissions); n > 0 && st.confirmation == nil {
+			st.submission, st.own = st.submissions[n-1], st.submissions[n-1].assessment()
 		}
 	}
 	// A statement stays if a head marked it on one machine while the officer removed it on another.
@@ -226,6 +235,16 @@ func replay(steps []step) state {
 		return retracted[stated.key()] && st.marks[stated.key()] == ScoreMark{}
 	})
 	return st
+}
+
+// standing returns what a reopening ends. It names a confirmation too, so that the list is never empty.
+func (st state) standing() (ids []string) {
+	for _, s := range append(slices.Clone(st.submissions), st.confirmation) {
+		if s != nil {
+			ids = append(ids, s.record.ID.String())
+		}
+	}
+	return ids
 }
 
 // isChangedBy reports whether the next step is known to be a head's, and to do more than agree with the officer.

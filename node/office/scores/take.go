@@ -84,7 +84,7 @@ func (o *Office) Take(ctx context.Context, caller route.Caller, path *SheetPath,
 	case submit:
 		next.Assessment, err = r.assessOwn(officer.ID, in.Assessment)
 	case reopen:
-		if r.state(officer.ID).confirmation == nil {
+		if next.ends = r.state(officer.ID).standing(); r.state(officer.ID).confirmation == nil {
 			next.Kind = withdraw
 		}
 	case confirm:
@@ -111,7 +111,7 @@ func newStep(id sheetID, position int64, next content) (engine.Change, error) {
 	packed, err := pack(next)
 	return c.Create(
 		c.Period.Set(int64(id.period)), c.Officer.Set(id.officer), c.Position.Set(position),
-		c.Kind.Set(next.Kind), c.Grade.Set(grade), c.Content.Set(packed),
+		c.Kind.Set(next.Kind), c.Grade.Set(grade), c.Content.Set(packed), c.Ends.Set(next.ends),
 	), err
 }
 

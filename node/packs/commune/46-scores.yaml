@@ -77,8 +77,10 @@ collections:
       - {id: 6, name: XepLoai, label: {vi: Xếp loại, en: Grade}, type: code, list: XepLoai}
       - {id: 7, name: NoiDung, label: {vi: Nội dung, en: Content}, type: list, max: 8000}
       - {id: 8, name: HanChe, label: {vi: Hạn chế người xem, en: Restricted}, type: bool, policy: max}
+      # A set is never encrypted, and every machine has to know a sheet's status.
+      - {id: 9, name: KetThuc, label: {vi: Các bước được mở lại, en: The steps that it ends}, type: list, kind: set}
     sections:
-      - {label: {vi: Bước, en: Step}, fields: [Ky, CanBo, ThuTu, Buoc, XepLoai, NoiDung, HanChe]}
+      - {label: {vi: Bước, en: Step}, fields: [Ky, CanBo, ThuTu, Buoc, XepLoai, NoiDung, HanChe, KetThuc]}
 
   - id: score_rules
     label: {vi: Công thức chấm điểm công chức, en: The formula of officers' scores}

@@ -46,7 +46,6 @@ var limits = []limit{
 		"If both machines assign a dossier to the same officer, its history keeps both steps."},
 	{`dossiers//status-9,hand-over/status-9`, `dropped: record.TrangThaiHoSo record.flags`,
 		"A dossier that both machines finished in its form, and one of them handed over, stays handed over."},
-	{`scores/.*submit,reopen/submit`, `dropped: sheet1.status`, "Reopening a sheet also ends an unseen submission."},
 	{`imports//.*import-changed.*`, `dropped: .*exists`,
 		"A row that differs from the one that was imported and deleted elsewhere creates the record again."},
 	{`.*(restrict.*detach|detach.*restrict).*`, `dropped: record.files`,
