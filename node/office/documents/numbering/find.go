@@ -56,7 +56,9 @@ func (s *Service) duplicates(c *schema.Collection) (groups []DuplicateNumber, er
 	byClaim := map[claims.Claim][]NumberedDocument{}
 	for _, d := range found {
 		for _, claim := range d.claims {
-			byClaim[claim] = append(byClaim[claim], NumberedDocument{d.id.String(), d.number, d.deleted})
+			if claim.Year == d.year { // In a wrong year the number stays used, but no reader finds the document there.
+				byClaim[claim] = append(byClaim[claim], NumberedDocument{d.id.String(), d.number, d.deleted})
+			}
 		}
 	}
 	reported := map[string]bool{} // Two documents may share both the printed number and the place.

@@ -170,3 +170,17 @@ func TestGivenNumberKeepsItsSeriesIfAnotherMachineTypesTheSame(t *testing.T) {
 		equal(t, "series and conflicts", []any{v.Values["DaySo"], v.Conflicts}, "[documents/2026 []]")
 	}
 }
+
+func TestNumberOfAWrongYearIsNotSharedWithADocumentOfThatYear(t *testing.T) {
+	pc := newOffice(t).add("PC")
+	pc.confirm(outgoing, 40)
+	pc.ahead = 365 * day
+	check(t, pc.tryConfirm(outgoing, NumberConfirmation{Today: "2027-11-23"}))
+	pc.node.Edit(outgoing, pc.issue("TB"), map[string]any{"NgayBanHanh": "2026-11-23"})
+	pc.node.Create(outgoing, map[string]any{
+		"Loai": "TB", "TrichYeu": "Thử", "SoDi": "01/TB-UBND", "NgayBanHanh": "2027-01-02",
+	})
+	if shared := pc.sharedNumbers(); shared != nil {
+		t.Errorf("documents of two years are said to share %v", shared)
+	}
+}

@@ -140,7 +140,7 @@ func (s *saving) receive(context.Context) error {
 }
 
 // askForNumber marks a record as waiting for its consecutive number: when it enters the status for that, or, in a
-// register without one, when it is created or received after a machine was named to give the numbers.
+// register without one, when it is created or received, unless another system gives the numbers.
 func (s *saving) askForNumber(context.Context) error {
 	n := s.c.Numbering
 	if n == nil {
@@ -153,8 +153,9 @@ func (s *saving) askForNumber(context.Context) error {
 	}
 	var err error
 	if n.Waits == "" && (s.id == nil || s.changes(n.Entered)) && s.after()[n.Number] == nil {
+		asks = true
 		err = s.Engine.EachRecord("number_series", func(_ crdt.RecordID, _ int64, series map[string]any) error {
-			asks = asks || series["Ma"] == s.c.ID && series["MayGiu"] != nil
+			asks = asks && (series["Ma"] != s.c.ID || series["NoiKhacCap"] != true)
 			return nil
 		})
 	}

@@ -130,3 +130,32 @@ func TestMakingATaskGivesAHolderOnlyToUnfinishedWork(t *testing.T) {
 		testkit.Equal(t, "the holder after "+move, r.view().Values["NguoiLam"], want)
 	}
 }
+
+func TestDocumentWaitsForItsNumberFromItsRegistrationUnlessAnotherSystemGivesIt(t *testing.T) {
+	for name, c := range map[string]struct {
+		series map[string]any
+		waits  bool
+	}{
+		"nobody holds the series": {nil, true},
+		"another system":          {map[string]any{"Ma": "documents", "NoiKhacCap": true}, false},
+		"only outgoing ones":      {map[string]any{"Ma": "outgoing", "NoiKhacCap": true}, true},
+	} {
+		w, pack := testkit.NewWorld(t), testkit.Pack(t)
+		box := w.Box("00001")
+		if c.series != nil {
+			testkit.Must(box.Save(t.Context(), engine.Save{
+				Keeper: schema.KeeperNumbering, Class: crdt.ClassRecords,
+				Changes: []engine.Change{{Collection: "number_series", Values: c.series}},
+			}))
+		}
+		desk := &reception.Desk{Engine: box.Engine, Pack: func() *schema.Pack { return pack }, Now: w.Now}
+		clerk := Office{Engine: box.Engine, Whole: box.Engine, Desk: desk, Me: auth.Officer{ID: "hoa"}}
+		documents, _ := pack.Collection("documents")
+		changes := testkit.Must(clerk.Complete(t.Context(), documents, engine.Change{
+			Collection: documents.ID, Values: map[string]any{"TrichYeu": "Thử"},
+		}))
+		if waits := changes[0].Values["XinSoLuc"] != nil; waits != c.waits {
+			t.Errorf("%s: it waits: %v, want %v", name, waits, c.waits)
+		}
+	}
+}
