@@ -97,6 +97,9 @@ collections:
     sections:
       - label: {vi: Bản sao, en: Copies}
         fields: [SoChungThuc, NgayChungThuc, NguoiYeuCau, GiayTo, SoTrang, SoBan, Phi, NguoiKy, NguoiThu, GhiChu]
+    checks:
+      - {id: copies, each: [SoBan], matches: '[1-9][0-9]*', severity: refuse,
+         message: {vi: cần ít nhất 1 bản, en: should be at least 1}}
 
   # The newest row that has begun holds; before all of them, the defaults do.
   - id: copy_fees

@@ -59,7 +59,9 @@ collections:
       - {id: 19, name: GiaSuc, label: {vi: Gia súc chết, en: Livestock lost}, type: integer, unit: con, policy: review}
       - {id: 20, name: GiaCam, label: {vi: Gia cầm chết, en: Poultry lost}, type: integer, unit: con, policy: review}
       - {id: 30, name: HoTro, label: {vi: Tiền hỗ trợ, en: Relief money}, type: money, policy: review}
-      - {id: 31, name: Gao, label: {vi: Gạo hỗ trợ, en: Relief rice}, type: integer, unit: kg, policy: review}
+      - {id: 31, name: Gao, label: {vi: Gạo hỗ trợ, en: Relief rice}, type: integer, unit: kg, policy: review,
+         hint: {vi: "Chỉ ghi số kg nguyên; số lẻ thì ghi trong đợt cấp phát",
+                en: "Whole kilograms only; a hand-out takes fractions"}}
       # It holds the two texts of a hamlet's form, which have at most 4,000 characters each.
       - {id: 32, name: GhiChu, label: {vi: Ghi chú, en: Note}, type: text, max: 8000, search: true}
       - {id: 33, name: Dot, label: {vi: Đợt thiên tai, en: Disaster}, type: text, max: 500,

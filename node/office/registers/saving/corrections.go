@@ -89,6 +89,10 @@ var (
 		VI: "Nếu khoản đó bị ghi nhầm, hãy ghi lý do sửa. Nếu trả lại tiền cho người dân, hãy dùng nút “Hoàn tiền”.",
 		EN: "If that was recorded wrongly, give a reason. If the citizen gets money back, use “Refund” instead.",
 	}
+	askReasonForDay = node.Text{
+		VI: "Khoản thu này sẽ cộng vào tiền thu của một ngày khác hôm nay. Hãy ghi lý do.",
+		EN: "This payment is added to the cash of another day than today. Give a reason.",
+	}
 	askReasonForCount = node.Text{
 		VI: "Phí không tự đổi theo số bản và số trang. Nếu phí cũng bị ghi nhầm, hãy quay lại và sửa cả phí. " +
 			"Nếu đã thu đúng số tiền đó, hãy ghi lý do, rồi bấm “Hoàn tiền” hoặc “Thu thêm” cho phần chênh lệch.",
@@ -141,8 +145,7 @@ func lastTime(saves []engine.Saved, name string) int64 {
 }
 
 // changedCash returns the times at which a save changes a recorded payment, and the question for its reason. The
-// officer's own cash of today is hers to correct. A first payment corrects nothing, but only a leader adds one to a
-// closed year.
+// officer's own cash of today is hers to correct. A first payment needs a reason if it is added to another day.
 func (s Saver) changedCash(
 	c *schema.Collection, v *engine.View, after map[string]any,
 ) (times []int64, question node.Text, err error) {
@@ -151,10 +154,10 @@ func (s Saver) changedCash(
 		return nil, question, nil
 	}
 	if v.Values[c.Fee.Paid] == nil {
-		if first := c.Moment(c.Fee.Paid, after); first != nil {
-			err = s.checkClosedYears(c, v, *first)
+		if first := c.Moment(c.Fee.Paid, after); first != nil && !s.isToday(c, *first) {
+			times = append(times, *first)
 		}
-		return nil, question, err
+		return times, askReasonForDay, nil
 	}
 	book, _, err := s.Unfiltered.FeeBook(c, v.ID)
 	if err != nil {

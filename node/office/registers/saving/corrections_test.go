@@ -228,7 +228,7 @@ func TestOnlyALeaderAddsAPaymentToAClosedYear(t *testing.T) {
 	a.closeYear()
 	a.sync(b)
 	expectError(t, a.change(a.because(clerk, "Quên"), paid), closedbooks.ErrClosed)
-	testkit.Check(t, a.change(a.as(chairman), paid))
+	testkit.Check(t, a.change(a.because(chairman, "Quên"), paid))
 	a.expectCash(december, "payment Hoa 8000")
 	a.expectPointedOut("NgayThuPhi")
 

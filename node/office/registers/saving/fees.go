@@ -107,8 +107,8 @@ func (s Saver) isToday(c *schema.Collection, ms int64) bool {
 	return day(time.UnixMilli(ms)) == day(s.Office.Desk.Now())
 }
 
-// CheckDeletion refuses to delete a record whose fee the office holds, unless the officer has taken it herself today and
-// may change fees. That includes a record that was paid while another machine deleted it.
+// CheckDeletion refuses to delete a record whose fee the office holds, unless a program withdraws its own payment of
+// today. That includes a record that was paid while another machine deleted it.
 func (s Saver) CheckDeletion(c *schema.Collection, id crdt.RecordID) error {
 	if c.Fee == nil {
 		return nil
@@ -120,7 +120,7 @@ func (s Saver) CheckDeletion(c *schema.Collection, id crdt.RecordID) error {
 		return err
 	case s.Fees != nil && !s.Office.Relays:
 		return s.Fees.Refuse(c)
-	case s.isOwnCash(book) && !slices.ContainsFunc(book.Money(c), isEarlier):
+	case s.Office.Relays && s.isOwnCash(book) && !slices.ContainsFunc(book.Money(c), isEarlier):
 		return nil
 	}
 	return book.Refusal(c, node.Conflict, node.Text{

@@ -147,7 +147,7 @@ func TestNoStepTakesAPaymentOutOfTheCash(t *testing.T) {
 
 func TestAPaymentOutlastsWhatAnotherMachineWroteMeanwhile(t *testing.T) {
 	routes := map[string]func(counter, values) error{
-		"a form":    func(m counter, said values) error { return m.change(m.as(chairman), said) },
+		"a form":    func(m counter, said values) error { return m.change(m.because(chairman, "Quên"), said) },
 		"an import": counter.importRow,
 	}
 	feeRegisters(t, func(t *testing.T, c *schema.Collection, begin func() (a, b counter)) {
@@ -212,4 +212,25 @@ func TestAnImportCorrectsAPaymentThatOnlyImportsHaveWritten(t *testing.T) {
 		testkit.Check(t, a.importRow(said))
 	}
 	a.expectKept("after the second import")
+}
+
+func TestAFirstPaymentOnAnEarlierDayNeedsAReason(t *testing.T) {
+	a, _ := yearsEnd(t)
+	paid := values{"Phi": int64(8000), "NgayThuPhi": a.now() - day.Milliseconds(), "NguoiThuPhi": clerk.Name}
+	expectError(t, a.change(a.as(clerk), maps.Clone(paid)), ErrNoReason)
+	testkit.Check(t, a.change(a.because(clerk, "Quên ghi"), paid))
+	if book, _, err := a.FeeBook(a.c, a.id); err != nil || book.Entries[0].Reason != "Quên ghi" {
+		t.Errorf("the cash has %+v, %v, want her reason", book.Entries, err)
+	}
+}
+
+func TestACertificationHasAtLeastOneCopy(t *testing.T) {
+	o := newOffice(t)
+	v := testkit.Must(o.create(o.as(clerk), "copies", values{"NguoiYeuCau": "Thử", "GiayTo": "Bằng", "SoBan": int64(2)}))
+	for _, copies := range []int64{0, -1} {
+		corrects := o.as(clerk)
+		corrects.Reason = "Nhầm"
+		_, err := o.edit(corrects, v, values{"SoBan": copies})
+		refusedAt(t, err, "SoBan")
+	}
 }

@@ -363,7 +363,8 @@ func TestDeletingAPaidRecordNeedsTheRightToChangeFees(t *testing.T) {
 	expectError(t, check(a.withoutFeeRight()), errNoFee)
 	program := a.withoutFeeRight()
 	program.Office.Relays = true
-	testkit.Check(t, errors.Join(check(a.as(clerk)), check(program)))
+	testkit.Check(t, check(program))
+	a.expectTold("deleting what she has taken today", check(a.as(clerk)))
 	testkit.Check(t, a.refund(8000))
 	testkit.Check(t, check(a.withoutFeeRight()))
 	a.Write(engine.Change{Collection: a.c.ID, Record: &a.id, Delete: true})
