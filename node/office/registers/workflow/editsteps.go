@@ -31,6 +31,10 @@ func (s *saving) logEdit(context.Context) error {
 		step = steps.Step{AtMS: s.Desk.Now().UnixMilli(), Officer: s.Me.Name, Move: s.impliedMove(), Edit: true}
 	}
 	changesHolder := s.noteHolder(&step)
+	if changesHolder && s.passesOnOwnDelay() && !s.Relays {
+		return refuse(s.c.AssignedField, "việc này bạn đã làm xong trễ hạn, nên vẫn tính cho bạn; nếu ghi nhầm người, "+
+			"hãy nhờ lãnh đạo sửa", "you finished this late, so it counts for you; if that is a mistake, ask a leader")
+	}
 	if changesDeadline := s.noteFirstDeadline(&step); !changesHolder && !changesDeadline &&
 		!s.endsAfterFutureHandover() {
 		return nil
@@ -84,10 +88,9 @@ func (s *saving) noteHolder(step *steps.Step) bool {
 	}
 	switch ended := facts.Stored(s.c, after).Ended; {
 	case s.c.Done(s.before) && s.c.Done(after):
-		// She can't rid herself of a delay by naming a colleague afterwards.
-		if from != s.Me.ID && !s.wasMine() || to == s.Me.ID || !s.wasLate() {
+		if !s.passesOnOwnDelay() {
 			step.Move = cmp.Or(step.Move, steps.CorrectHolder)
-		} else if ended != nil { // Nor can she with a clock that is behind.
+		} else if ended != nil { // A clock that is behind mustn't move the delay either.
 			step.AtMS = max(step.AtMS, *ended+1)
 		}
 	case ended != nil && step.Edit: // The work that the save ends is the new holder's.
@@ -95,6 +98,13 @@ func (s *saving) noteHolder(step *steps.Step) bool {
 	}
 	step.Move = cmp.Or(step.Move, undo.Assign)
 	return true
+}
+
+// passesOnOwnDelay reports whether the officer names somebody else for her own work, which has ended late.
+func (s *saving) passesOnOwnDelay() bool {
+	after := s.after()
+	isHers := s.holderID(s.c, s.before) == s.Me.ID || s.wasMine()
+	return s.c.Done(s.before) && s.c.Done(after) && isHers && s.holderID(s.c, after) != s.Me.ID && s.wasLate()
 }
 
 // wasMine reports whether finished work counted for the saving officer.

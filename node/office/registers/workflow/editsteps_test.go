@@ -66,12 +66,20 @@ func TestWorkThatEndsWithAnotherHolderIsHers(t *testing.T) {
 	r.wantOfficers("late", map[string]string{"2026-12": "hoa"})
 }
 
+// relayHolder names a holder through an officer's program, which isn't refused what she would be.
+func (r *record) relayHolder(by, to auth.Officer) {
+	program := r.office(by)
+	program.Relays = true
+	change := engine.Change{Collection: r.c.ID, Record: &r.id, Seen: r.view().Version, Values: values{"GiaoCho": to.ID}}
+	testkit.Check(r.t, r.store(by, testkit.Must(program.Complete(r.t.Context(), r.c, change))...))
+}
+
 // Score sheets have the same rule.
 func TestAnotherHolderOfFinishedWorkCorrectsWhoDidItUnlessSheShedsHerOwnDelay(t *testing.T) {
 	for want, by := range map[string]auth.Officer{"hoa": chairman, "son": specialist} {
 		r := heldDossier(t)
 		r.after(5*day).take(specialist, "finish", nil)
-		testkit.Check(t, r.after(12*day).edit(by, values{"GiaoCho": clerk.ID}))
+		r.after(12*day).relayHolder(by, clerk)
 		r.wantOfficers("late", map[string]string{"2026-11": want})
 		if step := r.last().Step; step.To != clerk.Name || step.From != specialist.ID {
 			t.Errorf("the step is %+v", step)
@@ -145,7 +153,7 @@ func TestAnOfficerKeepsTheDelayOfUnassignedWorkThatSheFinished(t *testing.T) {
 	for want, by := range map[string]auth.Officer{"hoa": chairman, "son": specialist} {
 		r := newDossier(t, clerk, specialist, chairman)
 		r.after(5*day).take(specialist, "finish", nil)
-		testkit.Check(t, r.after(12*day).edit(by, values{"GiaoCho": clerk.ID}))
+		r.after(12*day).relayHolder(by, clerk)
 		r.wantOfficers("late", map[string]string{"2026-11": want})
 	}
 }

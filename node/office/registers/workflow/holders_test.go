@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -146,4 +147,12 @@ func TestUnheldWorkWhoseEndingIsEnteredNextMonthCountsForWhoFinishesIt(t *testin
 	r.wantOfficers("resolved", map[string]string{"2026-11": "son"})
 	r.after(13*day).take(clerk, "hand-over", nil)
 	r.wantOfficers("resolved", map[string]string{"2026-11": "son"})
+}
+
+func TestAnOfficerCannotNameAColleagueForHerOwnLateWork(t *testing.T) {
+	r := heldDossier(t)
+	r.after(12*day).take(specialist, "finish", nil)
+	testkit.Refused(t, "naming a colleague", r.after(13*day).edit(specialist, values{"GiaoCho": clerk.ID}), node.Invalid)
+	testkit.Check(t, r.edit(chairman, values{"GiaoCho": clerk.ID}))
+	r.wantOfficers("late", map[string]string{"2026-12": "hoa"})
 }
