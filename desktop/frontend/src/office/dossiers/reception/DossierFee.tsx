@@ -15,6 +15,8 @@ import { useNow } from '../../../base/api/useNow'
 import { FormDialog } from '../../../base/ui/Form'
 import { EditableFacts } from '../../../feature/record/Editing'
 import type { Section } from '../../../feature/record/shownFields'
+import { useSecondLook } from '../../../feature/record/useSecondLook'
+import { feeDoubts } from './doubts'
 import { FeeInputs } from './FeeInputs'
 import { amountOf, feeValues, lacksAmount, type FeeDraft, type FeeFields } from './payment'
 import css from '../../../feature/record/view.module.css'
@@ -106,7 +108,7 @@ type DialogProps = Omit<Props, 'readOnly'> & {
 }
 
 function FeeDialog({ collection, record: current, fields, preview, paying: isDue, close }: DialogProps) {
-  const { t } = useWords(receptionTexts)
+  const { t, language } = useWords(receptionTexts)
   const notice = useNotice()
   const now = useNow()
   const officer = useSignedIn()?.officer.name
@@ -161,9 +163,12 @@ function FeeDialog({ collection, record: current, fields, preview, paying: isDue
   })
   // An exemption leaves a payment on its day. Its refund is a save of its own, made first.
   const exempt = (seen: Rec) => save.mutate({ version: seen.version, values: { [fields.exemption]: exemption } })
-  const submit = () => {
+  const look = useSecondLook()
+  const submit = async () => {
     if (offer.open) return offer.refund(second ? finish : exempt)
     if (isPaid && exemption !== '') return exempt(current)
+    const doubts = edits.amount === undefined ? [] : feeDoubts(draft, quoted, { t, language })
+    if (!(await look.passes(() => doubts))) return
     // A correction leaves the payment with its day and its officer.
     const taken = {
       at: text(fields.paid) || new Date(now ?? 0).toISOString(),
@@ -186,7 +191,8 @@ function FeeDialog({ collection, record: current, fields, preview, paying: isDue
       mutation={offer.book.isPending || offer.book.isError ? offer.book : save}
       draft={kept}
       disabled={now === null || officer === undefined || lacksAmount(draft, quoted) || offer.open !== offer.ticked}
-      onSubmit={submit}
+      doubts={look.doubts}
+      onSubmit={() => void submit()}
     >
       {subtitle !== '' && <p>{subtitle}</p>}
       <FeeInputs

@@ -97,7 +97,7 @@ type Props = PageProps & {
 }
 
 function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }: Props) {
-  const { t, label } = useWords(hamletsFirstTexts, receptionTexts)
+  const { t, label, language } = useWords(hamletsFirstTexts, receptionTexts)
   const labelOf = useQuestionLabel()
   const api = useApi(receptionCalls)
   const client = useQueryClient()
@@ -156,7 +156,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
     if (now === null) return
     if (draft.what === '' || draft.person.name.trim() === '') return setLacking(true)
     const [found, holders] = await Promise.all([
-      doubtsAbout(api, { t, label, labelOf }, collection, draft, now),
+      doubtsAbout(api, { t, label, language, labelOf }, collection, draft, now),
       client.query(holdersOf(api, draft.person.number)).catch(() => []),
     ])
     if (otherThan(draft.person.name, holders).length > 0) found.unshift(slipDoubt('otherName', t))

@@ -314,6 +314,28 @@ it('records a payment with the amount that was paid', async () => {
   })
 })
 
+it('asks before it receives a dossier whose fee is far above the usual one', async () => {
+  const { api, saved } = await receive(
+    { waived: true, here: ['Tờ khai', 'Giấy chứng sinh'], fee: { ...emptyDraft.fee, amount: '80.000.000' } },
+    { preview: () => Promise.resolve({ warnings: [], fee: 0, fee_basis: '' }) },
+  )
+  await userEvent.keyboard(saveKeys)
+  await screen.findByRole('link', { name: /80\.000\.000 đ.*cao khác thường/ })
+  expect(api.create).not.toHaveBeenCalled()
+  await userEvent.keyboard(saveKeys)
+  expect(await saved()).toMatchObject({ Phi: 80_000_000 })
+})
+
+it('asks again about each unusual amount that is typed for a saved dossier', async () => {
+  const save = await editFee({ Phi: 8000 }, 'Thu phí')
+  await userEvent.type(screen.getByLabelText('Số tiền (đồng)'), '000')
+  expect(await save()).toBeUndefined()
+  await userEvent.type(screen.getByLabelText('Số tiền (đồng)'), '0')
+  expect(await save()).toBeUndefined()
+  await screen.findByRole('link', { name: /80\.000\.000 đ.*cao khác thường/ })
+  expect(await save()).toMatchObject({ Phi: 80_000_000 })
+})
+
 it('keeps the reason for an exemption as a draft, and saves it on the version that was seen', async () => {
   const { kept, calls } = fakeDrafts()
   const change = vi.fn<FakeApi['change']>(() => Promise.resolve(stored))

@@ -1,18 +1,20 @@
 // What looks wrong or is lacking in a reception. The first save points it out, and the second goes ahead.
 import type { Api } from '../../../base/api/client'
 import type { Collection } from '../../../base/api/types'
+import { showCount } from '../../../base/format/number'
 import type { PageWords } from '../../../base/i18n'
 import { procedureText } from '../../../base/i18n/procedures'
 import type { Warning } from '../../../base/ui/useWarnings'
 import { questionInput } from './AnswerInputs'
 import { questionsOf, unanswered, unreadable, type Question } from './answers'
 import { rolesOf } from './applicant'
+import { oddAmount, type FeeDraft } from './payment'
 import { slipsOf, type Slip } from './person'
 import { knownIn, missingPapers, momentOf, saidIn, toValues, type Draft } from './state'
 import { receptionCalls } from './calls'
 import type { receptionTexts } from './texts'
 
-type Words = Pick<PageWords<typeof receptionTexts>, 't' | 'label'> & { labelOf: (question: Question) => string }
+type Words = Pick<PageWords<typeof receptionTexts>, 't' | 'label' | 'language'>
 
 /** `lacks` is the field of an open question, or the name of a missing paper. */
 export type Doubt = Warning & { lacks?: string }
@@ -33,10 +35,16 @@ export const slipDoubt = (slip: Slip, t: Words['t']): Doubt => ({
   says: t(`reception.odd.${slip}`),
 })
 
+export function feeDoubts(draft: FeeDraft, quoted: number | null, { t, language }: Omit<Words, 'label'>): Doubt[] {
+  const amount = oddAmount(draft, quoted)
+  if (amount === null) return []
+  return [{ key: `fee ${amount}`, input: 'fee-amount', says: t('fee.odd', { amount: showCount(amount, language) }) }]
+}
+
 /** Asks the node itself, since who types fast saves before the page has its answers. */
 export async function doubtsAbout(
   api: Api,
-  { t, label, labelOf }: Words,
+  { t, label, language, labelOf }: Words & { labelOf: (question: Question) => string },
   collection: Collection,
   draft: Draft,
   now: number,
@@ -76,6 +84,7 @@ export async function doubtsAbout(
     ...(preview?.warnings ?? [])
       .filter(({ fields }) => !isSlip(fields))
       .map(({ fields, message }) => ({ key: message.vi, input: inputOf(fields), says: label(message) })),
+    ...feeDoubts(draft.fee, preview?.fee ?? null, { t, language }),
     ...unreadable(questions, said, now).map((question) => about(question, t('answers.unreadable'))),
     ...unanswered(questions, said).map((one) => ({ ...about(one, t('reception.laterHint')), lacks: one.field.name })),
     ...missingPapers(procedure, draft).map((paper) => ({

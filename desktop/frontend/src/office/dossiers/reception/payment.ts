@@ -20,6 +20,13 @@ export function lacksAmount(draft: FeeDraft, quoted: number | null): boolean {
   return amountOf(draft, quoted) === null && (draft.paid || draft.amount.trim() !== '')
 }
 
+/** An amount that is likely a slip: tenfold the usual one, large where that is free, or huge where it is unknown. */
+export function oddAmount(draft: FeeDraft, quoted: number | null): number | null {
+  const amount = amountOf(draft, quoted)
+  const least = quoted === null ? 5_000_000 : quoted === 0 ? 100_000 : 10 * quoted
+  return amount !== null && amount >= least ? amount : null
+}
+
 /** `taken` says when and by whom it was paid, if it was. Nothing is paid where nothing is charged. */
 export function feeValues(
   fields: FeeFields,

@@ -18,6 +18,7 @@ export default {
     title: 'Fee',
     amount: 'Amount (đồng)',
     badAmount: 'Write the amount, such as 8,000',
+    odd: '{{amount}} đ is unusually high for this procedure.',
     exemption: 'Reason for an exemption',
     free: 'Free of charge',
     unknown: 'The fee isn’t known',

@@ -18,6 +18,7 @@ export const receptionTexts = defineTexts({
     title: 'Phí, lệ phí',
     amount: 'Số tiền (đồng)',
     badAmount: 'Hãy ghi số tiền, ví dụ 8.000',
+    odd: 'Số tiền {{amount}} đ cao khác thường so với thủ tục này.',
     exemption: 'Lý do miễn phí',
     free: 'Miễn phí',
     unknown: 'Chưa rõ mức phí',
