@@ -48,9 +48,13 @@ const (
 	stepsTaken = schema.ProvincePrefix + "cac_buoc"
 	endings    = schema.ProvincePrefix + "cac_lan_ket_thuc_truoc"
 	reopenedAt = schema.ProvincePrefix + "mo_lai_lan_cuoi_luc"
+	firstDue   = schema.ProvincePrefix + "han_ban_dau_truoc_khi_lui"
+	extendedAt = schema.ProvincePrefix + "lui_han_lan_dau_luc"
 )
 
-var ownNames = []string{enteredAt, enteredBy, finishedAt, secretFlag, attached, stepsTaken, endings, reopenedAt}
+var ownNames = []string{
+	enteredAt, enteredBy, finishedAt, secretFlag, attached, stepsTaken, endings, reopenedAt, firstDue, extendedAt,
+}
 
 // ownField is a field that the program adds to a register.
 type ownField struct {
@@ -90,7 +94,10 @@ func (d Definition) ownFields() []ownField {
 			ownField{7, endings, node.Text{VI: "Các lần kết thúc trước", EN: "Earlier endings"}, "reopenings",
 				"type: list, max: 1000"},
 			ownField{8, reopenedAt, node.Text{VI: "Mở lại lần cuối lúc", EN: "Last reopened at"}, "reopenings",
-				"type: datetime, sortable: true"})
+				"type: datetime, sortable: true"},
+			ownField{9, firstDue, node.Text{VI: "Hạn ban đầu", EN: "First deadline"}, "", "type: datetime, policy: min"},
+			ownField{10, extendedAt, node.Text{VI: "Gia hạn lúc", EN: "Extended at"}, schema.KeeperExtensions,
+				"type: datetime, policy: min"})
 	}
 	return fields
 }
@@ -339,11 +346,14 @@ func (f Field) start() Choice {
 
 // work writes the keys from which the program derives steps, reminders and who sees what.
 func (w *yamlWriter) work(d Definition) {
-	status, deadline, by := d.inUse(Status), d.inUse(Deadline), ""
+	status, deadline, by, first := d.inUse(Status), d.inUse(Deadline), "", ""
+	if deadline.ID != 0 {
+		first = firstDue
+	}
 	if d.Restricted || deadline.ID != 0 {
 		by = enteredBy
 	}
-	if work := mapping("hamlet", d.inUse(Hamlet).Name, "by", by); work != "{}" {
+	if work := mapping("hamlet", d.inUse(Hamlet).Name, "by", by, "first", first); work != "{}" {
 		w.line("    work: %s", work)
 	}
 	if officer := d.inUse(Officer); officer.ID != 0 {

@@ -4,9 +4,13 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/office/dossiers/reception"
+	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/facts"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/records/views/figures"
 	"github.com/vungxa/vungxa/node/storage/store"
@@ -100,4 +104,27 @@ func changeOneRegister(t *testing.T, n int) {
 	equal(t, "at the province", []any{p.found(engine.Query{Text: "khuoi"}), p.figure("tinh_trau_bo", "Số hộ")},
 		[]int{20, 1})
 	equal(t, "its index's generation", p.indexGeneration(), generation)
+}
+
+func TestPuttingADeadlineOffLeavesTheWorkLate(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	box := p.box(codes[0])
+	p.publishTo(tracked(landslides()))
+	p.contact(box)
+	c, _ := box.loader.Pack.Collection(houses)
+	due, said := box.Clock.Now().Add(time.Hour), house("Giàng A Mẫu", 2, false)
+	said[c.StatusField], said[c.KPI.Due] = c.Starts, due.UnixMilli()
+	id, later := box.Create(houses, said), due.AddDate(0, 0, 5)
+	office := workflow.Office{Engine: box.Engine, Whole: box.Engine, Desk: &reception.Desk{
+		Engine: box.Engine, Pack: func() *schema.Pack { return box.loader.Pack }, Now: func() time.Time { return later },
+	}}
+	box.Write(value(office.Complete(t.Context(), c, engine.Change{
+		Collection: houses, Record: &id, Seen: value(box.Get(t.Context(), houses, id)).Version,
+		Values: map[string]any{c.KPI.Due: later.AddDate(0, 0, 5).UnixMilli()},
+	}))[0])
+	state := facts.Now(c, value(box.Get(t.Context(), houses, id)).Values, later.UnixMilli())
+	if !state.Late || state.Overdue {
+		t.Errorf("it stands as %+v, want it late by its first deadline, and not overdue", state)
+	}
 }
