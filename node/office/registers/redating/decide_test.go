@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/facts"
+	"github.com/vungxa/vungxa/node/records/facts/steps"
 	"github.com/vungxa/vungxa/node/records/facts/undo"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/testkit"
@@ -279,4 +280,21 @@ func TestLongListComesInParts(t *testing.T) {
 	equal(t, "more", list.More, true)
 	equal(t, "decided", testkit.Must(pc.try(DateDecision{}, list.Records...)).Decided, maxRows)
 	pc.expectListed(Wrong)
+}
+
+func TestHandoverUnderAWrongClockIsListedAndThenCountsFromItsTrueTime(t *testing.T) {
+	for _, ahead := range []time.Duration{year, -year} {
+		pc := newOffice(t).add(0)
+		pc.hearProvince(0)
+		v := pc.receive(values{"GiaoCho": chairman.ID})
+		pc.reboot(day, ahead)
+		pc.answer(ahead)
+		c := pc.register("dossiers")
+		testkit.Must(pc.saver().Assign(t.Context(), c, pc.get(v), deputy, steps.Away))
+		pc.answer(0)
+		pc.acceptAll()
+		if all := facts.Tenures(c, pc.get(v).Values); pc.show(all[len(all)-1].SinceMS) != "2026-11-24 09:30" {
+			t.Errorf("under a clock that is %v ahead, the holders are %+v", ahead, all)
+		}
+	}
 }

@@ -15,6 +15,8 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/base/loop"
+	"github.com/vungxa/vungxa/node/base/memo"
+	"github.com/vungxa/vungxa/node/feature/findings"
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/feature/queues"
 	"github.com/vungxa/vungxa/node/records/fields"
@@ -57,6 +59,9 @@ type Service struct {
 	scans map[span]*scan
 
 	lookedAt map[span]uint64 // how far Publish has found no dated save in a span; only Publish uses it
+
+	futureMu sync.Mutex // guards future
+	future   memo.Cache[futureKey, []findings.Finding]
 }
 
 // New returns a Service.
@@ -69,7 +74,7 @@ func (s *Service) Part() part.Part {
 	return part.Part{Name: "redating", Queues: []queues.Source{s.waitingRecords}, Loops: []loop.Loop{{
 		Name: "redating.publish", Run: s.Publish, Every: 10 * time.Minute, InStep: true,
 		Changed: []func() <-chan struct{}{s.cfg.Clock.Changed, s.savedUnderSuspicion},
-	}}}
+	}}, Findings: []findings.Rule{s.futureDates}}
 }
 
 // savedUnderSuspicion signals saves only while they would be listed, so that they cost nothing with a right clock.
