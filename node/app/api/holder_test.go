@@ -31,13 +31,13 @@ func TestEveryReaderNamesTheSameHolderInEveryRegister(t *testing.T) {
 		if !workflow.IsWork(c) || c.KPI == nil {
 			continue
 		}
-		t.Run(c.ID+" assigned here, and passed on after it ended late", func(t *testing.T) {
+		t.Run(c.ID+" assigned here, and not passed on after it ended late", func(t *testing.T) {
 			o := officeWithNames(t)
 			work := o.signIn("chairman").lateWork(c)
 			o.wantWorkerEverywhere(c, work, true)
 			o.signIn("chairman").edit(work, fieldValues{c.KPI.Resolved: o.Now(), c.StatusField: endingStatus(t, c)}).is(200)
 			o.pass(time.Hour)
-			o.signIn("worker").edit(work, fieldValues{c.AssignedField: "head"}).is(200)
+			o.signIn("worker").edit(work, fieldValues{c.AssignedField: "head"}).is(422)
 			o.wantWorkerEverywhere(c, work, false)
 		})
 		if _, isListed := c.Kept(facts.KeeperListings); isListed {
