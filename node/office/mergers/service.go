@@ -61,7 +61,7 @@ func (s *Service) Part() part.Part {
 			Every: time.Minute, // It finishes what was held back for a commune.
 		}}
 	} else {
-		p.Findings = []findings.Rule{s.contradictions}
+		p.Findings = []findings.Rule{s.contradictions, s.doubtfulTotals}
 	}
 	return p
 }
