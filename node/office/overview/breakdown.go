@@ -74,7 +74,7 @@ func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (*
 		values, err := d.Figures.Values(ctx, q, f.ID)
 		return err == nil && values[0].State == formula.Unknown, err
 	}
-	if unknown, err := isUnknown(before); unknown || err != nil {
+	if unknown, err := isUnknown(before); unknown || err != nil || !d.mayCompare(f, q, before.Range) {
 		return nil, err
 	}
 	earlier := pastPeriods
@@ -95,7 +95,7 @@ func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (*
 			members := d.Pack.Successors.Communes.Members(part.Key)
 			if unknown, err := isUnknown(d.Within(before, members)); err != nil {
 				return nil, err
-			} else if unknown {
+			} else if unknown || isListed(f) && d.shortUnits(before.Range)[part.Key] {
 				part.Before = AmountOf(formula.Value{State: formula.Unknown})
 			}
 		}

@@ -71,16 +71,21 @@ func (d *Desk) frame(ctx context.Context, q figures.Query, ids ...string) (Frame
 			f.Reach.NoChannel = parts[0].Count
 		}
 	}
+	f.Reach.Undecided, err = d.CountUndecided(ctx, q, ids...)
+	return f, err
+}
+
+// CountUndecided returns how many of the records that some figures count wait for a person's decision.
+func (d *Desk) CountUndecided(ctx context.Context, q figures.Query, ids ...string) (int, error) {
 	if d.Undecided == nil {
-		return f, nil
+		return 0, nil
 	}
 	records, err := d.Undecided(ctx)
 	if err != nil {
-		return f, err
+		return 0, err
 	}
 	counted, err := d.Figures.Among(q, records, ids...)
-	f.Reach.Undecided = len(counted)
-	return f, err
+	return len(counted), err
 }
 
 // before returns the previous period, shortened to the days elapsed in r, so that a partial month isn't compared with a
@@ -110,11 +115,15 @@ func (d *Desk) Values(ctx context.Context, q figures.Query, r tally.Range, ids .
 func (d *Desk) cards(ctx context.Context, q figures.Query, ids ...string) ([]Card, error) {
 	cards := make([]Card, len(ids))
 	for n := 1 - trend; n <= 0; n++ {
-		values, err := d.Values(ctx, q, d.earlierPeriod(q.Range, -n), ids...)
+		period := d.earlierPeriod(q.Range, -n)
+		values, err := d.Values(ctx, q, period, ids...)
 		if err != nil {
 			return nil, err
 		}
 		for i, v := range values {
+			if f, _ := d.Pack.Figure(ids[i]); n < 0 && !d.mayCompare(f, q, period) {
+				v = formula.Value{State: formula.Unknown}
+			}
 			cards[i].Before, cards[i].Now = cards[i].Now, AmountOf(v)
 			cards[i].Trend = append(cards[i].Trend, cards[i].Now.Value)
 		}

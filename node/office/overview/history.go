@@ -91,10 +91,17 @@ func (h *history) split(by string) (*history, error) {
 
 // apart returns the communes or provinces that mustn't be judged by a figure.
 func (h *history) apart(f *schema.Figure) map[string]bool {
+	units := h.incomplete
 	if hasStock(f) {
-		return h.stale
+		units = h.stale
 	}
-	return h.incomplete
+	if short := h.shortFor(f, h.q, h.q.Range); len(short) > 0 {
+		units = maps.Clone(units)
+		for _, code := range short {
+			units[code] = true
+		}
+	}
+	return units
 }
 
 // underAWeek reports whether so few days of the period have passed that they may all be days off.
@@ -136,7 +143,8 @@ func (h *history) pools() map[string]string {
 	}
 	pools, first := map[string]string{}, ""
 	for _, code := range h.Communes() {
-		if scope := scopePrefix + code; !h.stale[h.communeOf(figures.Cell{Scope: scope})] {
+		scope := scopePrefix + code
+		if today := h.communeOf(figures.Cell{Scope: scope}); !h.stale[today] && !h.shortUnits(h.q.Range)[today] {
 			first = cmp.Or(first, scope)
 			pools[scope] = first
 		}

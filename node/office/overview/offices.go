@@ -76,7 +76,8 @@ func (d *Desk) OfficesWithin(ctx context.Context, all figures.Query, ids []strin
 		}
 		office := Office{Code: code, Name: SuccessorName(d.Pack, code), Reach: d.ReachOf(q, ids...)}
 		for i, c := range criteria {
-			incomplete := office.Reach.incomplete() || stale[code] && hasStock(c.figure)
+			incomplete := office.Reach.incomplete() || stale[code] && hasStock(c.figure) ||
+				isListed(c.figure) && d.shortUnits(q.Range)[code]
 			standing := c.judge(values[i], countCases(c.denominators, needed, values), incomplete)
 			if own := d.target(c.figure, q); c.target == nil || orZero(own) != *c.target {
 				standing.OwnTarget = own

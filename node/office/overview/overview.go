@@ -41,6 +41,7 @@ type Desk struct {
 	source   Records
 	machines []Machine
 	lists    portallists.Reach
+	short    map[tally.Range]map[string]bool // see shortUnits
 	targets  []target
 	unread   uint64
 	known    *procedures.List // made on first use
@@ -49,6 +50,7 @@ type Desk struct {
 // Open returns a desk for one request, or figures.ErrCounting until the records have been counted.
 func Open(records Records, pack *schema.Pack, machines []Machine) (d *Desk, err error) {
 	d = &Desk{Figures: records.Figures(), Pack: pack, source: records, machines: machines}
+	d.short = map[tally.Range]map[string]bool{}
 	if d.Clock, err = d.Figures.Clock(); err != nil {
 		return nil, err
 	}

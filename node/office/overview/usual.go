@@ -134,11 +134,13 @@ func (p past) judge(codes ...string) *Usual {
 }
 
 // firstComparable returns the first period before which nine in ten of the communes had begun to keep records.
-// A figure that grows because offices take up the program hasn't changed.
+// A figure that grows because offices take up the program, or because their lists begin, hasn't changed.
 func (p past) firstComparable(codes []string) int {
-	waiting, last := slices.Clone(codes), len(p.periods)-1
+	waiting, last, listed := slices.Clone(codes), len(p.periods)-1, isListed(p.figure)
 	for i := range last {
-		waiting = slices.DeleteFunc(waiting, func(code string) bool { return p.units[code].total(p.intake, i) != 0 })
+		waiting = slices.DeleteFunc(waiting, func(code string) bool {
+			return p.units[code].total(p.intake, i) != 0 && !(listed && p.shortUnits(p.periods[i+1])[code])
+		})
 		if len(waiting) <= len(codes)/10 {
 			return i + 1
 		}
