@@ -300,13 +300,14 @@ func TestClosingNamesUnheardMachines(t *testing.T) {
 	box, _ := newOffice(t)
 	box.others = []roster.Colleague{
 		{Name: "away", HeardMS: lastYear}, {Name: "here", HeardMS: thisYear}, {Name: "never"},
+		{Name: "behind", HeardMS: thisYear, BehindMS: thisYear - lastYear}, // Its contact left saves behind.
 	}
 	for name, ahead := range map[string]time.Duration{"nearly": time.Minute, "ahead": 24 * time.Hour} {
 		box.others = append(box.others, roster.Colleague{Name: name, HeardMS: box.Clock.Now().Add(ahead).UnixMilli()})
 	}
 	box.certify()
 	box.closeBook("copies")
-	testkit.Equal(t, "unheard", fmt.Sprint(box.page("copies").Closings[0].Unheard), "[away never ahead]")
+	testkit.Equal(t, "unheard", fmt.Sprint(box.page("copies").Closings[0].Unheard), "[away never behind ahead]")
 }
 
 func TestErasureAndRestrictionAreNoChanges(t *testing.T) {

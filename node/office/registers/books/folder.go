@@ -3,6 +3,7 @@ package books
 import (
 	"archive/zip"
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -10,6 +11,7 @@ import (
 	"fmt"
 	"io"
 	"path"
+	"slices"
 	"time"
 	"unicode/utf8"
 
@@ -148,6 +150,14 @@ func (f *folder) writeSheet(w io.Writer, title string, headings []string, rows [
 	}
 	for _, row := range rows {
 		if err := out.Write(row...); err != nil {
+			return err
+		}
+	}
+	byWidth := func(a, b sheet.Column) int { return cmp.Compare(a.Width, b.Width) }
+	for _, source := range f.ShortSources {
+		note := make([]any, len(columns))
+		note[slices.Index(columns, slices.MaxFunc(columns, byWidth))] = source.Says.VI
+		if err := out.Write(note...); err != nil {
 			return err
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/formats/sheet"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/facts/feebook"
@@ -162,5 +163,21 @@ func TestARefundStandsInTheBookOfItsOwnYear(t *testing.T) {
 		rows := testkit.Must(box.service.page(t.Context(), box.leader(), key, 0)).Rows
 		onPaper := testkit.Must(box.service.paper(t.Context(), box.leader(), key)).Cells
 		testkit.Equal(t, "rows, name and fee", []any{len(rows), len(onPaper), rows[0].Cells[2], rows[0].Cells[6]}, want)
+	}
+}
+
+func TestAPrintedBookSaysThatTheListsFallShort(t *testing.T) {
+	box, _ := newOffice(t)
+	box.Create("dossiers", values{"MaTTHC": "1.001193", "ChuHoSo": "Người Mẫu", "NgayTiepNhan": lastYear})
+	source := portallists.System{ID: "a", Name: "Cổng", FromMS: lastYear, UntilMS: thisYear}
+	testkit.Check(t, portallists.SaveSystem(t.Context(), box, "Lan", source))
+	p := testkit.Must(box.service.paper(t.Context(), box.leader(), bookOf("dossiers")))
+	var file bytes.Buffer
+	testkit.Check(t, p.writeFolder(t.Context(), &file, nil))
+	folder := testkit.Must(zip.NewReader(bytes.NewReader(file.Bytes()), int64(file.Len())))
+	for _, name := range []string{paperFile, registerFile, contentsFile} {
+		if !strings.Contains(textOf(t, folder, p.folderName()+"/"+name), "Số liệu từ Cổng chỉ có từ ngày") {
+			t.Errorf("%s doesn't say it", name)
+		}
 	}
 }

@@ -162,7 +162,6 @@ function Machines({ machines }: Pick<YearEnd, 'machines'>) {
   return (
     <>
       {lines(false)}
-      {machines.length > unheard.length && <p>{t('books.heardHint')}</p>}
       {unheard.length > 0 && (
         <Note tone="wait" title={t('books.unheard')}>
           {unheard}

@@ -37,7 +37,6 @@ export default {
     unfinished: 'Unfinished work goes on: {{n}} {{n, plural(one: entry; other: entries)}}.',
     uncollected: 'Results that await the citizen: {{n}}.',
     heard: '{{name}}: last heard {{at}}.',
-    heardHint: 'A contact doesn’t prove that everything has arrived. Compare the total on each machine.',
     neverHeard: '{{name}}: never heard.',
     unheard: 'Not synced since the year ended',
     unheardHint: 'It is best to sync these machines first. What arrives later is kept, and waits for a leader.',

@@ -10,7 +10,6 @@ export const booksTexts = defineTexts({
     unfinished: '{{n}} mục chưa xong vẫn được giải quyết tiếp.',
     uncollected: '{{n}} kết quả còn chờ người dân nhận hoặc xác nhận.',
     heard: '{{name}}: liên lạc lần cuối {{at}}.',
-    heardHint: 'Máy đã liên lạc vẫn có thể còn mục chưa gửi xong. Hãy đối chiếu tổng số trên từng máy.',
     neverHeard: '{{name}}: chưa liên lạc lần nào.',
     unheard: 'Có máy chưa đồng bộ từ khi hết năm',
     unheardHint: 'Nên đồng bộ các máy này trước. Mục nào về sau vẫn được giữ, và chờ lãnh đạo xác nhận.',
