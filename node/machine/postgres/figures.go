@@ -20,6 +20,7 @@ var (
 	valuesTable = Table{"_figures", []Column{
 		{"id", "text"}, {"level", "text"}, {"unit", "text"}, {"month", "date"}, {"figure", "text"}, {"state", "text"},
 		{"value", "double precision"}, {"low", "double precision"}, {"high", "double precision"},
+		{"lists_short", "boolean"},
 	}}
 	coverageTable = Table{"_coverage", []Column{
 		{"id", "text"}, {"level", "text"}, {"unit", "text"}, {"name", "text"}, {"as_of", "timestamptz"},
@@ -104,17 +105,21 @@ func valueRows(ctx context.Context, desk *overview.Desk, u unit) (rows []Row, er
 			return nil, err
 		}
 		for i, v := range values {
-			rows = append(rows, valueRow(u, month, ids[i], overview.AmountOf(v)))
+			var short any // The centre doesn't know it.
+			if !desk.Figures.Summed() {
+				short = desk.ListsFallShort(desk.Pack.Figures[i], u.query, month)
+			}
+			rows = append(rows, valueRow(u, month, ids[i], overview.AmountOf(v), short))
 		}
 	}
 	return rows, nil
 }
 
-func valueRow(u unit, month tally.Range, figure string, a overview.Amount) Row {
+func valueRow(u unit, month tally.Range, figure string, a overview.Amount, short any) Row {
 	first := month.From.String()
 	return Row{valuesTable.Name, []*string{
 		new(u.code + " " + first + " " + figure), &u.level, &u.code, &first, &figure, &a.State,
-		number(a.Value), number(a.Low), number(a.High),
+		number(a.Value), number(a.Low), number(a.High), literal(schema.Bool, short),
 	}}
 }
 
