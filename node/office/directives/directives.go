@@ -201,7 +201,8 @@ func (b *Book) Get(ctx context.Context, id string) (Directive, error) {
 			if err := b.follow(ctx, d, all); err != nil {
 				return *d, err
 			}
-			err := cmp.Or(b.addLines(ctx, d), b.addProvinces(ctx, d), b.addRebounds(ctx, d, all), b.addUnconfirmed(d))
+			err := cmp.Or(b.addLines(ctx, d), b.addProvinces(ctx, d), b.addRebounds(ctx, d, all), b.addUnconfirmed(d),
+				b.addUndecided(ctx, d))
 			return *d, err
 		}
 	}

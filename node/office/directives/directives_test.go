@@ -70,8 +70,18 @@ func TestCommunesWithADirectiveBesideThoseWithout(t *testing.T) {
 		})
 		testkit.Check(t, err)
 	}
+	desk.Undecided = func(context.Context) (map[string][]crdt.RecordID, error) {
+		all := map[string][]crdt.RecordID{}
+		return all, province.EachPlaced("petitions", func(p engine.Placed) error {
+			all["petitions"] = append(all["petitions"], p.ID)
+			return nil
+		})
+	}
 	d, err := book.Get(t.Context(), id)
 	testkit.Check(t, err)
+	if d.Reach.Undecided != 8 {
+		t.Errorf("%d records are said to be undecided, want the directed commune's 8", d.Reach.Undecided)
+	}
 
 	// Only the second commune compares: the third has its own directive, and the fourth is silent.
 	e := d.Effects[0]

@@ -114,6 +114,18 @@ func (b *Book) follow(ctx context.Context, d *Directive, all []*Directive) error
 	return nil
 }
 
+// addUndecided counts the directed units' records on either side of d that wait for a decision, such as duplicates.
+func (b *Book) addUndecided(ctx context.Context, d *Directive) (err error) {
+	var ids []string
+	for _, e := range d.Effects {
+		ids = append(ids, e.Figure.ID)
+	}
+	days := tally.Range{From: d.before().From, To: d.after(b.Clock.Today()).To}
+	q := b.Within(figures.Query{Range: days, By: d.By, Keys: d.keys}, d.communes())
+	d.Reach.Undecided, err = b.CountUndecided(ctx, q, ids...)
+	return err
+}
+
 // widestFigure returns the figure that splits the most registers by a dimension, or nil if none does. It finds and
 // names the units of a directive that has no figure of its own.
 func (b *Book) widestFigure(by string) (widest *schema.Figure) {
