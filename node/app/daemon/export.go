@@ -32,7 +32,7 @@ func (d *Daemon) ExportList(ctx context.Context, o exports.Order, tell func(any)
 		if err != nil {
 			return exports.Written{}, err
 		}
-		list.Office = office["name"]
+		list.Office, list.Sources = office["name"], d.engine
 		if list.Roll, err = exports.RollFor(list.Collection, d.roll); err != nil {
 			return exports.Written{}, err
 		}

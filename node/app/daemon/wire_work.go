@@ -80,7 +80,7 @@ func (d *Daemon) newInboxRoutes() inboxapi.Handlers {
 }
 
 func (d *Daemon) newExportRoutes() exports.Handlers {
-	return exports.Handlers{Workspace: d.workspace, Acts: d.acts()}
+	return exports.Handlers{Workspace: d.workspace, Acts: d.acts(), Sources: d.engine}
 }
 
 func (d *Daemon) newImportRoutes() importsapi.Handlers {

@@ -4,9 +4,12 @@ import (
 	"cmp"
 	"io"
 	"slices"
+	"time"
 
 	"github.com/vungxa/vungxa/node/base/formats/sheet"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/registers/printed"
+	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -45,7 +48,30 @@ func (l List) newWriter(w io.Writer, columns []sheet.Column) (sheet.Writer, erro
 		return sheet.NewWriter(w, l.Format, name, columns)
 	}
 	head := sheet.Letterhead{Office: l.Office, Title: l.say(l.Collection.Printed.Title)}
+	short, err := l.shortSources()
+	if err != nil {
+		return nil, err
+	}
+	for _, source := range short { // A row below the entries would be imported as one.
+		head.Office += " · " + l.say(source.Says)
+	}
 	return sheet.NewRegisterWriter(w, name, head, columns)
+}
+
+// shortSources returns the portal's sources whose lists miss a part of the days that the list asks for.
+func (l List) shortSources() ([]portallists.ShortSource, error) {
+	if l.Sources == nil || l.Collection.Book == nil {
+		return nil, nil
+	}
+	day := func(at time.Time) string { return at.In(l.Pack.Zone()).Format(time.DateOnly) }
+	days := map[engine.Op]string{engine.To: day(l.Now)}
+	for _, filter := range l.Query.Filters {
+		if ms, ok := filter.Value.(int64); ok && filter.Field == l.Collection.Book.Date {
+			days[filter.Op] = day(time.UnixMilli(ms))
+		}
+	}
+	reach, err := portallists.ReadReach(l.Sources, l.Pack, l.Now)
+	return reach.Of(nil, l.Collection).Short(days[engine.From], days[engine.To]), err
 }
 
 // layout returns the rules for the cells of these fields. A book's cell begins with a second field as it does on paper,

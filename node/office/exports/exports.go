@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/registers/printed"
 	"github.com/vungxa/vungxa/node/records/constraints/rowversion"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -43,6 +44,8 @@ type List struct {
 	Readable Records
 	// Roll has the derived values of households and residents. Without it, their columns are left out.
 	Roll *households.Roll
+	// Sources has how far an office's lists from the portal reach, which a printed register says. It may be nil.
+	Sources fields.Records
 	// Archived adds each record's ID and first row number, by which links and files find it in a sorted sheet.
 	Archived bool
 

@@ -8,6 +8,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"github.com/vungxa/vungxa/node/base/formats/sheet"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/exports"
 	"github.com/vungxa/vungxa/node/office/imports"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -40,4 +41,25 @@ func TestAPrintedRegisterHasItsTitleAndBordersAndCanBeImported(t *testing.T) {
 	report := testkit.Must(job.Run(t.Context(), imports.EngineSink{Engine: box, Officer: "lan",
 		Collection: "documents"}))
 	testkit.Equal(t, "rows, and unchanged ones", []int{report.Rows, report.Unchanged}, "[1 1]")
+}
+
+func TestAPrintedRegisterSaysThatTheListsMissSomeOfItsDays(t *testing.T) {
+	box, now := newBox(t), testkit.Start
+	began := now.AddDate(0, -2, 0)
+	source := portallists.System{ID: "a", Name: "Cổng", FromMS: began.UnixMilli(), UntilMS: now.UnixMilli()}
+	testkit.Check(t, portallists.SaveSystem(t.Context(), box, "Lan", source))
+	for months, want := range map[int]bool{-1: true, 1: false} {
+		order := exports.Order{
+			Query: engine.Query{Collection: "dossiers"}, Columns: []string{"printed"}, Format: sheet.XLSX,
+			Where: []string{"NgayTiepNhan>=" + began.AddDate(0, months, 0).Format("02/01/2006")},
+		}
+		list := testkit.Must(order.List(testkit.Pack(t), now))
+		list.Sources = box
+		var file bytes.Buffer
+		testkit.Must(list.Write(t.Context(), box, &file, func(int, int) error { return nil }))
+		book := testkit.Must(excelize.OpenReader(&file))
+		if top := testkit.Must(book.GetCellValue(book.GetSheetName(0), "A1")); strings.Contains(top, "Cổng") != want {
+			t.Errorf("from %d months after the lists begin, the top says %q", months, top)
+		}
+	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/overview"
 	"github.com/vungxa/vungxa/node/office/registers/workspace"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -27,6 +28,8 @@ type Handlers struct {
 	*workspace.Workspace
 	// Acts is the audit log. It may be nil.
 	Acts *audit.Log
+	// Sources is that of a [List].
+	Sources fields.Records
 }
 
 // Routes returns the routes of exports.
@@ -71,7 +74,7 @@ func (h Handlers) exportList(
 		if err != nil {
 			return nil, err
 		}
-		l.Office = office["name"]
+		l.Office, l.Sources = office["name"], h.Sources
 	}
 	if h.Communes != nil && c.Place == "" {
 		l.CommuneOf = func(v *engine.View) string { return overview.SuccessorName(l.Pack, downlink.CommuneOf(v.Scope)) }
