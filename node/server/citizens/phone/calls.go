@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
 	"github.com/vungxa/vungxa/node/office/people/hamletquestions"
@@ -79,6 +80,8 @@ type wanted struct {
 type statuses struct {
 	NowMS int64    `json:"now_ms"`
 	Forms []status `json:"forms"`
+
+	Erased []string `json:"erased,omitempty"` // of the requests that the phone has named
 }
 
 func (s *server) statusOf(from hamletforms.Sender, id string) (status, error) {
@@ -141,21 +144,34 @@ func (s *server) putOpening(w http.ResponseWriter, r *http.Request, from hamletf
 
 func (s *server) listStatus(w http.ResponseWriter, r *http.Request, from hamletforms.Sender) error {
 	var asked struct {
-		IDs []string `json:"ids"`
+		IDs      []string `json:"ids"`
+		Requests []string `json:"requests"`
 	}
 	if err := readJSON(w, r, &asked); err != nil {
 		return err
 	}
-	if len(asked.IDs) > maxIDs {
+	if len(asked.IDs) > maxIDs || len(asked.Requests) > maxIDs {
 		return errTooLarge
 	}
-	all := statuses{s.Now().UnixMilli(), []status{}}
+	all := statuses{NowMS: s.Now().UnixMilli(), Forms: []status{}}
 	for _, id := range asked.IDs {
 		now, err := s.statusOf(from, id)
 		if err != nil {
 			return err
 		}
 		all.Forms = append(all.Forms, now)
+	}
+	for _, form := range asked.Requests {
+		id, malformed := crdt.ParseRecordID(strings.TrimPrefix(form, hamletquestions.FormPrefix))
+		if malformed != nil {
+			continue
+		}
+		request, err := s.Intake.Find(hamletquestions.Collection, id)
+		if err != nil {
+			return err
+		} else if request != nil && request.Scope == from.Scope && len(request.Erased) > 0 {
+			all.Erased = append(all.Erased, form)
+		}
 	}
 	reply(w, http.StatusOK, all)
 	return nil

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
 	"github.com/vungxa/vungxa/node/office/people/hamletquestions"
+	"github.com/vungxa/vungxa/node/records/checkpoints/erasure"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/testkit"
@@ -397,4 +398,21 @@ func TestProvinceWhosePackHasNoQuestionsStillTakesForms(t *testing.T) {
 	}
 	p.want("a form", p.send(1, damage()), accepted)
 	p.want("an answer", p.send(2, counted(idOf(1), ownHamlet, "1")), invalid)
+}
+
+func TestPhoneLearnsWhichOfItsRequestsAreErased(t *testing.T) {
+	p := newAskingProvince(t)
+	erased, closed := p.put(ownHamlet, nil), p.put(ownHamlet, object{"DaDong": true})
+	c, _ := testkit.Pack(t).Collection(hamletquestions.Collection)
+	title, _ := c.Field("TieuDe")
+	testkit.Check(t, p.hub.EraseFields(erasure.Rule{
+		Number: "1", Scope: "c/" + commune, Collection: c.ID, Record: testkit.Must(crdt.ParseRecordID(erased)),
+		Fields: []uint32{title.ID},
+	}))
+	asked := testkit.Must(json.Marshal(object{"requests": []string{"question:" + erased, "question:" + closed, "x"}}))
+	var got statuses
+	testkit.Check(t, json.Unmarshal(p.serve(request(goodSlip, "POST", "status", asked)).Body.Bytes(), &got))
+	if !slices.Equal(got.Erased, []string{"question:" + erased}) {
+		t.Errorf("the erased ones are %v", got.Erased)
+	}
 }

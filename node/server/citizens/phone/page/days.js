@@ -55,5 +55,6 @@ export const isOver = (form, nowMs) =>
 export function emptied(form) {
   const left = { ...form, name: '', stranded: false }
   delete left.content
+  if (left.hamlet) left.title = 'Trả lời xã' // The office may yet erase the request's own.
   return left
 }

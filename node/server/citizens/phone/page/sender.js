@@ -1,6 +1,6 @@
 // Sends the forms and answers, and learns their states. All progress is kept, so a link that lasts for one request is
 // enough.
-import { emptied, hourMs, isOver, yearMs } from './days.js'
+import { dayOf, emptied, hourMs, isOver, yearMs } from './days.js'
 
 /** @import { Clocks, Form, Opening, Slip, Store } from './store.js' */
 /**
@@ -253,11 +253,20 @@ export class Sender {
   }
 
   /** @param {Slip} slip @param {Form[]} forms */
-  async askStates({ key, etag }, forms, most = idsPerRequest) {
+  async askStates(slip, forms, most = idsPerRequest) {
     const ids = forms.slice(0, most).map(({ id }) => id)
-    /** @type {{body: {now_ms: number, forms: Status[]}}} */
-    const { body } = await this.call(key, 'status', { method: 'POST', body: JSON.stringify({ ids }) })
-    await this.note(body.forms, body.now_ms, etag)
+    // A day's first look asks whether the office has erased a request whose words only this phone still has.
+    const quoted = await this.store.run(async (t) => {
+      const { clocks } = await t.settings()
+      return clocks && dayOf(clocks.phone) === dayOf(this.now()) ? [] : t.quotedRequests()
+    })
+    const requests = quoted.filter((id) => !isOpen(slip, id)).slice(-4 * idsPerRequest)
+    const asked = JSON.stringify(requests.length > 0 ? { ids, requests } : { ids })
+    /** @type {{body: {now_ms: number, forms: Status[], erased?: string[]}}} */
+    const { body } = await this.call(slip.key, 'status', { method: 'POST', body: asked })
+    const { erased } = body
+    if (erased) await this.store.run((t) => t.eraseWordsOf(erased))
+    await this.note(body.forms, body.now_ms, slip.etag)
     await this.forgetOld(body.now_ms)
     this.done.add('time')
     for (const id of ids) if (!this.unknown.has(id)) this.done.add(id)

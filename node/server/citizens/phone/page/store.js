@@ -39,6 +39,7 @@
  * @property {string} [alarm] Why he must telephone, such as "1 người mất tích".
  * @property {string} [replaces] The ID of the form that this draft takes the place of, unless that leaves first.
  * @property {string | undefined} [corrects] The ID of the form that it corrects, which has left.
+ * @property {boolean} [wordless] The office has erased the words of its request.
  * @property {number} [earlier] How many photos it inherits from that one.
  *
  * @typedef {object} Form
@@ -168,6 +169,24 @@ class Transaction {
       this.remove(id)
       if (Object.keys(typed).some((name) => typed[name] !== before[name]))
         this.put({ ...draft, name: content.definition.title, content: { ...content, typed, photos: [] } })
+    }
+  }
+
+  /** Returns the IDs of the requests whose words are in an answer or a draft, the oldest first. */
+  async quotedRequests() {
+    const quoting = (await this.forms()).filter(({ hamlet, content }) => hamlet && content && !content.wordless)
+    return [...new Set(quoting.map(({ kind = '' }) => kind))]
+  }
+
+  /** Removes the words of some requests. What he has typed stays, and can still be sent. @param {string[]} ids */
+  async eraseWordsOf(ids) {
+    for (const form of await this.forms()) {
+      if (!form.content || !ids.includes(form.kind || '')) continue
+      const [{ definition, body }, title] = [form.content, 'Câu hỏi của xã']
+      for (const field of [...definition.fields, ...(body ? body.answers : [])]) field.label = `Câu ${field.name}`
+      Object.assign(definition, { title, text: '' })
+      if (body) body.name = title
+      this.put({ ...form, name: title, title, content: { ...form.content, wordless: true } })
     }
   }
 

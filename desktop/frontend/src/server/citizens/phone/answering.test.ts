@@ -180,3 +180,25 @@ it("says “today” only while it knows the day, and by Vietnam's time", () => 
     '0:05 ngày 05/01/2027',
   ])
 })
+
+it.each([1, 31])('forgets the words of a request that is erased %i days after its closing', async (days) => {
+  const { answer, send, province, forms, reopen, clock } = await askedPhone()
+  const first = await answer('7')
+  await send()
+  province.settle('office', true)
+  await send()
+  const draft = await reopen(first)
+  draft.content.typed['1'] = '8'
+  await draft.write()
+  province.questions = []
+  province.nowMs += days * dayMs
+  await send()
+  await send()
+  expect(JSON.stringify(await forms())).toContain(cattle.title)
+  province.erased = [cattle.id]
+  clock.ms += dayMs
+  await send()
+  const left = await forms()
+  expect(JSON.stringify(left)).not.toMatch(/chết|trâu/)
+  expect(left.at(-1)?.content?.typed).toEqual({ 1: '8' })
+})

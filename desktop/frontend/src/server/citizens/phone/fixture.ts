@@ -58,6 +58,8 @@ export class Province {
   definitions = [damage]
   questions: Definition[] = []
   more = 0
+  /** The requests whose words the office has erased. */
+  erased: string[] = []
   /** Up to when it has heard from the office. */
   newsMs = this.nowMs
   /** It answers as a member of 1.3.0 does. */
@@ -95,8 +97,11 @@ export class Province {
     if (this.isOld && (kind === 'openings' || part === 'corrects')) return new Response('', { status: 405 })
     if (kind === 'openings') return answer(200, { count: this.openings.push(`${hamlet} ${id}`) })
     if (part === 'photos') return this.takePiece(id, last ?? '', Number(offset), body as ArrayBuffer)
-    const sent = JSON.parse(body as string) as Body & { ids: string[] }
-    if (kind === 'status') return answer(200, { now_ms: this.nowMs, forms: sent.ids.map((id) => this.status(id)) })
+    const sent = JSON.parse(body as string) as Body & { ids: string[]; requests?: string[] }
+    if (kind === 'status') {
+      const erased = this.isOld ? undefined : sent.requests?.filter((one) => this.erased.includes(one))
+      return answer(200, { now_ms: this.nowMs, forms: sent.ids.map((id) => this.status(id)), erased })
+    }
     if (this.isOld && sent.form.startsWith('question:')) return answer(400, { error: 'invalid' })
     this.log.push(`text ${sent.name}`)
     if (!this.forms.has(id))
