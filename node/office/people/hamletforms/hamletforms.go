@@ -57,6 +57,8 @@ type Service struct {
 	Requests func() ([]HamletRequestLine, error)
 	// Unprotected is set on a machine that may not save households.
 	Unprotected bool
+	// UnprotectedOthers names the office's other machines that aren't protected. It may be nil.
+	UnprotectedOthers func() ([]string, error)
 
 	deciding sync.Mutex // held from reading a form's state until the officer's decision is saved
 

@@ -47,6 +47,8 @@ type HamletSlipForm struct {
 	Title string `json:"title"`
 
 	NeedsProtection bool `json:"needs_protection,omitempty" doc:"This machine can't offer it until it is protected."`
+
+	WaitsFor []string `json:"waits_for,omitempty" doc:"Other machines to protect before a further slip offers it."`
 }
 
 // SlipRequest asks for a new slip.
@@ -120,7 +122,11 @@ func (s *Service) ListSlips(ctx context.Context) (HamletSlips, error) {
 	}
 	out := HamletSlips{PhonesOn: address != "", Slips: []HamletSlip{}, Forms: []HamletSlipForm{}}
 	for _, form := range Forms(s.Pack()) {
-		out.Forms = append(out.Forms, HamletSlipForm{form.ID, form.Title, s.needsProtection(form)})
+		others, err := s.exposing(form)
+		if err != nil {
+			return out, err
+		}
+		out.Forms = append(out.Forms, HamletSlipForm{form.ID, form.Title, s.needsProtection(form), others})
 	}
 	all, err := slips.List(s.Unfiltered)
 	for _, record := range all {
@@ -144,6 +150,9 @@ func (s *Service) ListSlips(ctx context.Context) (HamletSlips, error) {
 // CreateSlip makes a slip for one of the office's hamlets. It refuses while the province serves no phones.
 func (s *Service) CreateSlip(ctx context.Context, officer string, in SlipRequest) (NewSlip, error) {
 	chosen, err := s.chosenForms(in.Forms, nil)
+	if err == nil {
+		err = s.refuseExposure(ctx, chosen, in.Replaces)
+	}
 	if err != nil {
 		return NewSlip{}, err
 	}
@@ -176,6 +185,9 @@ func (s *Service) changeSlip(ctx context.Context, officer, id string, wanted []s
 		return err
 	}
 	chosen, err := s.chosenForms(wanted, slips.Forms.Get(slip.Values))
+	if err == nil {
+		err = s.refuseExposure(ctx, chosen, id)
+	}
 	if err != nil {
 		return err
 	}
@@ -218,6 +230,39 @@ func (s *Service) slipWithID(ctx context.Context, id string) (*engine.View, erro
 func (s *Service) needsProtection(form Form) bool {
 	c, ok := s.Pack().Collection(form.Collection)
 	return s.Unprotected && ok && c.Confidential
+}
+
+// exposing names the other machines on which a form for a confidential register would lie unprotected.
+func (s *Service) exposing(form Form) ([]string, error) {
+	if c, ok := s.Pack().Collection(form.Collection); !ok || !c.Confidential || s.UnprotectedOthers == nil {
+		return nil, nil
+	}
+	return s.UnprotectedOthers()
+}
+
+// refuseExposure refuses a form that another machine would hold unprotected. One that the earlier slip has offered may
+// stay, so that a hamlet whose slip is lost can go on reporting.
+func (s *Service) refuseExposure(ctx context.Context, chosen []string, earlier string) error {
+	var before []string
+	if earlier != "" {
+		slip, err := s.slipWithID(ctx, earlier)
+		if err != nil {
+			return err
+		}
+		before = slips.Forms.Get(slip.Values)
+	}
+	for _, form := range Forms(s.Pack()) {
+		if !slices.Contains(chosen, form.ID) || slices.Contains(before, form.ID) {
+			continue
+		}
+		if others, err := s.exposing(form); err != nil || len(others) > 0 {
+			return cmp.Or[error](err, node.Errorf(node.Conflict,
+				"Phiếu về hộ dân sẽ nằm cả trên máy chưa bảo vệ: %s. Hãy bật bảo vệ ở đó trước.",
+				"forms about households would also lie on unprotected machines: %s; protect them first",
+				strings.Join(others, ", ")))
+		}
+	}
+	return nil
 }
 
 // chosenForms returns the wanted forms, each once and in the order of [Forms].

@@ -178,6 +178,32 @@ func TestAnUnprotectedMachineOffersNoFormForHouseholds(t *testing.T) {
 	}
 }
 
+func TestNoNewSlipAsksAboutHouseholdsWhileAnotherMachineIsUnprotected(t *testing.T) {
+	n := slipNetwork(t)
+	both := SlipRequest{Hamlet: naPong, Forms: []string{DangerForm, DamageForm}}
+	earlier := testkit.Must(n.box.CreateSlip(t.Context(), "Hoa", both))
+	n.box.UnprotectedOthers = func() ([]string, error) { return []string{"Máy B"}, nil }
+	_, err := n.box.CreateSlip(t.Context(), "Hoa", both)
+	if node.CodeOf(err) != node.Conflict || !strings.Contains(err.Error(), "Máy B") {
+		t.Errorf("printing gives %v", err)
+	}
+	dangers := testkit.Must(n.box.CreateSlip(t.Context(), "Hoa", SlipRequest{Hamlet: naPong, Forms: both.Forms[:1]}))
+	if err := n.box.changeSlip(t.Context(), "Hoa", dangers.ID, both.Forms); node.CodeOf(err) != node.Conflict {
+		t.Errorf("adding the form to a slip gives %v", err)
+	}
+	both.Replaces = dangers.ID
+	if _, err := n.box.CreateSlip(t.Context(), "Hoa", both); node.CodeOf(err) != node.Conflict {
+		t.Errorf("adding the form by replacing a slip gives %v", err)
+	}
+	both.Replaces = earlier.ID // A hamlet that has lost its slip can go on reporting.
+	testkit.Must(n.box.CreateSlip(t.Context(), "Hoa", both))
+	for _, form := range testkit.Must(n.box.ListSlips(t.Context())).Forms {
+		if (len(form.WaitsFor) > 0) != (form.ID == DamageForm) {
+			t.Errorf("the list has %+v", form)
+		}
+	}
+}
+
 func TestSlipsCanOnlyBeWithdrawnWhilePhonesAreOff(t *testing.T) {
 	n := slipNetwork(t)
 	id := n.box.printSlip("").ID

@@ -101,8 +101,12 @@ function StepDialog({ step, all, close }: { step: Step; all: HamletSlips; close:
   const { does, hamlet, name, slip } = step
   // Hamlets usually get the same forms, so a first slip begins with those of the latest.
   const usual = (slip ?? all.slips[0])?.forms ?? ['danger', 'damage']
-  const isBarred = ({ id, needs_protection }: HamletSlips['forms'][number]) =>
-    needs_protection === true && !(does === 'change' && usual.includes(id))
+  const isBarred = ({ id, needs_protection, waits_for }: HamletSlips['forms'][number]) =>
+    needs_protection === true
+      ? !(does === 'change' && usual.includes(id))
+      : Boolean(waits_for) && !(does !== 'print' && usual.includes(id))
+  const whyBarred = ({ needs_protection, waits_for }: HamletSlips['forms'][number]) =>
+    needs_protection ? t('hamletSlips.needsProtection') : t('hamletSlips.waitsFor', { names: waits_for?.join(', ') })
   const [forms, setForms] = useState(usual.filter((id) => all.forms.some((form) => form.id === id && !isBarred(form))))
   const [made, setMade] = useState<NewSlip | null>(null)
   const send = async () => {
@@ -149,7 +153,7 @@ function StepDialog({ step, all, close }: { step: Step; all: HamletSlips; close:
                 value={form.id}
                 label={form.title}
                 disabled={isBarred(form)}
-                description={isBarred(form) && t('hamletSlips.needsProtection')}
+                description={isBarred(form) && whyBarred(form)}
                 data-autofocus
               />
             ))}
