@@ -3,9 +3,11 @@ import { Button, Radio, Stack } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights, useSchema, useWrite } from '../../../base/api/queries'
+import { useKeptDraft } from '../../../base/drafts/useKeptDraft'
 import { dotted } from '../../../base/format/text'
 import { showMoment } from '../../../base/format/time'
 import { useWords } from '../../../base/i18n'
+import type { Draft } from '../../../base/schema/draft'
 import { Dialog } from '../../../base/ui/Dialog'
 import { FormDialog } from '../../../base/ui/Form'
 import { MoreMenu } from '../../../base/ui/MoreMenu'
@@ -20,7 +22,7 @@ import { privacyFirstTexts } from '../../../privacy/texts.first'
 import { hamletFormsCalls, type HamletFormDetails, type HamletOutcome, type Reason } from './calls'
 import { Entry } from './Entry'
 import css from './hamletforms.module.css'
-import { hamletFormsKey } from './queries'
+import { draftName, hamletFormsKey } from './queries'
 import { nameOf } from './Summary'
 import { hamletFormsTexts } from './texts'
 
@@ -74,6 +76,7 @@ export function HamletFormDialog({ id, close, onEntered }: Props) {
             </Link>
           )}
         </Note>
+        {writes && form.state === 'entered' && !form.erased && <UnsavedCorrections form={form} />}
         {writes && <div className={css.line}>{actions(form)}</div>}
         <Evidence form={form} />
       </>
@@ -90,6 +93,30 @@ export function HamletFormDialog({ id, close, onEntered }: Props) {
       <Loaded query={query}>{content}</Loaded>
       {returning && data && <ReturnDialog form={data} cancel={() => setReturning(false)} done={close} />}
     </Dialog>
+  )
+}
+
+/** Her corrections to a form that was entered meanwhile on another machine, which can't know of her draft. */
+function UnsavedCorrections({ form }: { form: HamletFormDetails }) {
+  const { t, label } = useWords(hamletFormsTexts)
+  const schema = useSchema().data
+  const [typed, , kept] = useKeptDraft<Draft>({}, { name: draftName(form.id), register: form.register, title: '' })
+  const fields = schema?.collections.find(({ id }) => id === form.register)?.fields ?? []
+  const lines = fields.flatMap((field) => {
+    const text = typed[field.name]
+    const item = schema?.code_lists[field.list ?? '']?.items.find(({ code }) => code === text)
+    return text === undefined ? [] : [`${label(field.label)}: ${item ? label(item.label) : text}`]
+  })
+  if (lines.length === 0) return null
+  return (
+    <Note tone="wait" title={t('inbound.unsaved')}>
+      {lines.map((line) => (
+        <p key={line}>{line}</p>
+      ))}
+      <Button variant="default" onClick={kept.discard}>
+        {t('inbound.dropUnsaved')}
+      </Button>
+    </Note>
   )
 }
 

@@ -240,6 +240,15 @@ it('opens the form whose draft was chosen on the first page', async () => {
   expect(screen.getByRole('dialog', { name: /^Súa/ })).toBeDefined()
 })
 
+it('shows her corrections that a colleague has entered the form without', async () => {
+  const { calls } = fakeDrafts(keptDraft('hamlet-form.Súa~1', { GiaSuc: '7' }))
+  chooseDraft('hamlet-form.Súa~1')
+  await list([form('Súa', { state: 'entered', record: 'r1' })], calls)
+  await screen.findByText('Gia súc: 7')
+  await press('Bỏ các chỗ sửa')
+  await waitFor(() => expect(screen.queryByText('Gia súc: 7')).toBeNull())
+})
+
 it('never enters a corrected form together with others, which would leave out the corrections', async () => {
   const { calls } = fakeDrafts(keptDraft('hamlet-form.Súa~1', { GiaSuc: '7' }))
   const api = await list([form('Chứ'), form('Súa'), form('Dơ')], calls)
