@@ -11,7 +11,8 @@ import (
 
 func TestAFiguresRowSaysWhetherTheListsMissAPartOfItsMonth(t *testing.T) {
 	box, now := testkit.NewWorld(t).Box("00001"), testkit.Start
-	source := portallists.System{ID: "a", Name: "Cổng", FromMS: now.AddDate(0, -2, 0).UnixMilli(), UntilMS: now.UnixMilli()}
+	began := now.AddDate(0, -2, 0)
+	source := portallists.System{ID: "a", Name: "Cổng", FromMS: began.UnixMilli(), UntilMS: now.UnixMilli()}
 	testkit.Check(t, portallists.SaveSystem(t.Context(), box, "Lan", source))
 	box.Figures().Wait()
 	desk := testkit.Must(overview.Open(box, testkit.Pack(t), nil))
