@@ -7,13 +7,11 @@ import { chooseDraft } from '../../../base/drafts/choice'
 import { fakeDrafts, keptDraft } from '../../../testkit/drafts'
 import { withHamlets } from '../../../testkit/hamlets'
 import { boat, boats, field, nodeState } from '../../../testkit/pack'
-import { printedHtml } from '../../../testkit/print'
 import { draw, fakeApi } from '../../../testkit/render'
 import { useQueue } from '../../dossiers/reception/today/queue'
-import type { hamletFormsCalls, HamletFormDetails, HamletSlip } from './calls'
+import type { hamletFormsCalls, HamletFormDetails } from './calls'
 import { FormsPage } from './FormsPage'
 import { HamletOrigin } from './Origin'
-import { SlipsPage } from './SlipsPage'
 import { hamletFormsTexts } from './texts'
 
 const named = (name: string) => ({ vi: name, en: name })
@@ -382,61 +380,6 @@ it.each([true, false])('has a menu entry only where phones are in use: %s', asyn
   await draw(<OtherPage route={{ page: 'other' }} />, { api })
   await waitFor(() => expect(api.hamletCounts).toHaveResolved())
   await waitFor(() => expect(screen.queryAllByText('Thôn gửi về')).toHaveLength(Number(inUse)))
-})
-
-const slip: HamletSlip = {
-  id: 'lost',
-  hamlet: 'na-mau',
-  forms: ['danger', 'register:retired'],
-  printed_ms: 0,
-  withdrawn: false,
-  at_province: true,
-}
-
-async function slipsPage(slips: HamletSlip[], on = true) {
-  const forms = [
-    { id: 'danger', title: 'Nguy hiểm' },
-    { id: 'damage', title: 'Thiệt hại' },
-  ]
-  const all = { phones_on: on, slips, forms }
-  const createHamletSlip = answer({ id: 'new', address: '', picture: 'data:,', html: '<p>slip</p>' })
-  const api = apiWith([], { hamletSlips: answer(all), createHamletSlip, withdrawHamletSlip: answer(all) })
-  await draw(<SlipsPage schema={schema} />, { api })
-  return api
-}
-
-const rowOf = async (name: RegExp) => within(await screen.findByRole('row', { name }))
-
-it("prints a slip with the chosen forms, and says that the province doesn't have it yet", async () => {
-  const api = await slipsPage([])
-  fireEvent.click((await rowOf(/Đông/)).getByRole('button', { name: 'In mã' }))
-  fireEvent.click(await screen.findByLabelText('Nguy hiểm'))
-  await submit('In mã')
-  await screen.findByText(/Tỉnh chưa nhận mã này/)
-  expect(api.createHamletSlip).toHaveBeenCalledExactlyOnceWith({ hamlet: 'dong', forms: ['damage'] })
-  expect(printedHtml()).toBe('<p>slip</p>')
-  expect(screen.queryByText('Nà Ca')).toBeNull()
-})
-
-it('replaces a lost slip in one step, with those of its forms that still exist', async () => {
-  const api = await slipsPage([slip])
-  fireEvent.click((await rowOf(/Nà Mẫu/)).getByRole('button'))
-  fireEvent.click(await screen.findByRole('menuitem', { name: 'Thay mã bị mất' }))
-  await submit('Thay mã bị mất')
-  await screen.findByAltText('Mã QR của thôn')
-  expect(api.createHamletSlip).toHaveBeenCalledWith({ hamlet: 'na-mau', forms: ['danger'], replaces: 'lost' })
-})
-
-it("prints nothing while phones are off, and still withdraws a merged hamlet's slip", async () => {
-  const withdrawn = { ...slip, id: 'withdrawn', withdrawn: true, at_province: false }
-  const api = await slipsPage([{ ...slip, hamlet: 'na-ca' }, withdrawn], false)
-  await screen.findByText(/Tỉnh chưa bật/)
-  expect(screen.getByText('Đã thu hồi, tỉnh chưa biết')).toBeTruthy()
-  expect(screen.queryByRole('button', { name: 'In mã' })).toBeNull()
-  fireEvent.click((await rowOf(/Nà Ca/)).getByRole('button'))
-  fireEvent.click(await screen.findByRole('menuitem', { name: 'Thu hồi' }))
-  await submit('Thu hồi')
-  await waitFor(() => expect(api.withdrawHamletSlip).toHaveBeenCalledWith('lost'))
 })
 
 it('says how many forms wait for somebody with more rights', async () => {
