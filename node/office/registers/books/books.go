@@ -116,7 +116,7 @@ func (s *Service) decide(ctx context.Context, caller route.Caller, key closedboo
 		isGiven := func(reason node.Text) bool { return reason.VI == event.Reason }
 		if all := reopeningReasons(c); all != nil && !slices.ContainsFunc(all, isGiven) {
 			return node.Errorf(node.Invalid, "Sổ này có thể có hồ sơ hạn chế, nên hãy chọn một lý do có sẵn.",
-				"this book may have restricted records, so choose one of the given reasons")
+				"this register may have restricted records, so choose one of the given reasons")
 		}
 		if d.Seen != "" {
 			if b, err = s.acceptAll(ctx, caller, c, b, d.Seen); err != nil {
