@@ -88,3 +88,22 @@ func TestAReopeningOfAnEarlierReleaseEndsEverySubmission(t *testing.T) {
 		t.Errorf("the sheet is %s, want it open", got)
 	}
 }
+
+func TestReopeningASheetLeavesAConfirmationThatItsAuthorDidNotSee(t *testing.T) {
+	confirms := func(m *machine) { m.take("head", "lan", m.confirmation(december, "lan")) }
+	returns := func(m *machine) { m.take("head", "lan", ScoreRequest{Kind: reopen, Reason: "Ghi thêm"}) }
+	reopens := func(m *machine) { confirms(m); returns(m) }
+	for _, acts := range [][2]func(*machine){{reopens, confirms}, {confirms, reopens}} {
+		box := newScoringOffice(t)
+		box.goTo(20)
+		box.take("lan", "lan", box.submission(december, "lan"))
+		for _, m := range box.apart(acts[0], acts[1]) {
+			if got := m.sheet("lan").Status; got != confirmed {
+				t.Fatalf("after the sync it is %s, want it confirmed", got)
+			}
+			if returns(m); m.sheet("lan").Status != open {
+				t.Errorf("after a further reopening it is %s", m.sheet("lan").Status)
+			}
+		}
+	}
+}

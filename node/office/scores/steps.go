@@ -191,7 +191,7 @@ type state struct {
 	locked       bool
 	submission   *step   // nil while it is open
 	confirmation *step   // nil unless it is confirmed
-	submissions  []*step // that no reopening has ended
+	unended      []*step // the submissions and confirmations that no reopening has ended
 	own          ScoreAssessment
 	statements   []step
 	marks        map[string]ScoreMark // by line
@@ -216,19 +216,14 @@ func replay(steps []step) state {
 			retracted[s.Line] = true
 		case s.Kind == mark && s.Mark != nil:
 			st.marks[s.Line] = *s.Mark
-		case s.Kind == submit:
-			st.submissions = append(st.submissions, s)
-		case s.Kind == confirm && st.confirmation == nil:
-			st.confirmation = s
+		case s.Kind == submit, s.Kind == confirm:
+			st.unended = append(st.unended, s)
 		case s.Kind == reopen, s.Kind == withdraw && st.confirmation == nil:
-			st.submission, st.confirmation = nil, nil
-			st.submissions = slices.DeleteFunc(st.submissions, func(seen *step) bool {
+			st.unended = slices.DeleteFunc(st.unended, func(seen *step) bool {
 				return len(s.ends) == 0 || slices.Contains(s.ends, seen.record.ID.String())
 			})
 		}
-		if n := len(st.submissions); n > 0 && st.confirmation == nil {
-			st.submission, st.own = st.submissions[n-1], st.submissions[n-1].assessment()
-		}
+		st.settle()
 	}
 	// A statement stays if a head marked it on one machine while the officer removed it on another.
 	st.statements = slices.DeleteFunc(st.statements, func(stated step) bool {
@@ -237,12 +232,22 @@ func replay(steps []step) state {
 	return st
 }
 
-// standing returns what a reopening ends. It names a confirmation too, so that the list is never empty.
-func (st state) standing() (ids []string) {
-	for _, s := range append(slices.Clone(st.submissions), st.confirmation) {
-		if s != nil {
-			ids = append(ids, s.record.ID.String())
+// settle finds the first confirmation that stands, and the last submission before it.
+func (st *state) settle() {
+	st.submission, st.confirmation = nil, nil
+	for _, s := range st.unended {
+		if s.Kind == confirm {
+			st.confirmation = s
+			return
 		}
+		st.submission, st.own = s, s.assessment()
+	}
+}
+
+// standing returns what a reopening ends.
+func (st state) standing() (ids []string) {
+	for _, s := range st.unended {
+		ids = append(ids, s.record.ID.String())
 	}
 	return ids
 }
