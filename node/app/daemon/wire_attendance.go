@@ -1,9 +1,11 @@
 package daemon
 
 import (
+	"context"
 	"sync"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/base/memo"
 	"github.com/vungxa/vungxa/node/machine/heartbeat/lastseen"
 	"github.com/vungxa/vungxa/node/office/rules"
@@ -14,6 +16,9 @@ func (d *Daemon) newAttendance() *lastseen.Service {
 	return lastseen.New(lastseen.Config{
 		Self: d.self.Claims, Unfiltered: d.engine, Certified: d.self.Directory.All, IsLost: d.isLost,
 		Heartbeats: d.health.Machines, Connected: d.cluster.Connected,
+		AwaitedFiles: func(ctx context.Context, from crdt.Device) (int, error) {
+			return d.engine.AttachmentIndex().AwaitedFrom(ctx, from, d.attachments.Has)
+		},
 		DaysOff: func(commune string) (map[string]bool, error) {
 			days, err := d.daysOff()
 			return days.Of(commune), err

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/records/attachrefs"
 	"github.com/vungxa/vungxa/node/storage/attach"
 	"github.com/vungxa/vungxa/node/storage/attach/attachtest"
@@ -123,4 +124,28 @@ func TestABackupAloneDoesNotKeepAFileThatNoRecordNames(t *testing.T) {
 		return map[attach.Hash]bool{{1}: true}, nil
 	}}
 	testkit.Equal(t, "to carry forward", len(testkit.Must(box.AttachmentIndex().FindLosses(t.Context(), search))), 0)
+}
+
+func TestOnlyAMachinesOwnFilesThatNobodyElseHasAreAwaitedFromIt(t *testing.T) {
+	w := testkit.NewWorld(t)
+	box, spare, other := w.Box("00001"), office{Node: w.Laptop("00001")}, office{Node: w.Laptop("00001")}
+	for i := range byte(3) {
+		spare.attach(attach.Hash{1 + i})
+	}
+	spare.Edit("petitions", spare.attach(attach.Hash{4}), map[string]any{"TepDinhKem": []string{}})
+	other.attach(attach.Hash{5})
+	w.Push(spare.Node, box)
+	w.Push(other.Node, box)
+	want := func(from crdt.Device, count int) {
+		t.Helper()
+		if got := testkit.Must(box.AttachmentIndex().AwaitedFrom(t.Context(), from, nowhere)); got != count {
+			t.Errorf("%d files are awaited, want %d", got, count)
+		}
+	}
+	want(spare.ID, 3)
+	testkit.Check(t, box.Arrived(attach.Hash{1}, attach.Hash{2}))
+	want(spare.ID, 1)
+	testkit.Check(t, box.ArrivedAtProvince([]attach.Hash{{3}}))
+	want(spare.ID, 0)
+	want(other.ID, 1)
 }

@@ -7,6 +7,7 @@ package lastseen
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -39,6 +40,8 @@ type Config struct {
 	IsLost     func(identity.Claims) bool
 	Heartbeats func() map[crdt.Device]fleet.Machine
 	Connected  func() map[crdt.Device]bool
+	// AwaitedFiles counts the files that a machine has attached, and that no other is known to have.
+	AwaitedFiles func(context.Context, crdt.Device) (int, error)
 	// DaysOff returns a commune's days that differ from their weekday, as the function [DaysOff] does.
 	DaysOff func(commune string) (map[string]bool, error)
 	Now     func() time.Time // in the offices' zone

@@ -1,6 +1,7 @@
 package lastseen
 
 import (
+	"context"
 	"slices"
 	"testing"
 	"time"
@@ -21,6 +22,7 @@ type office struct {
 	certified                 []identity.Claims
 	heard                     map[crdt.Device]fleet.Machine
 	lost                      crdt.Device
+	awaited                   map[crdt.Device]int // files
 }
 
 func newOffice(t *testing.T) *office {
@@ -48,6 +50,8 @@ func (o *office) at(n *testkit.Node) *Service {
 		Heartbeats: func() map[crdt.Device]fleet.Machine { return o.heard },
 		Connected:  func() map[crdt.Device]bool { return nil },
 		DaysOff:    func(string) (map[string]bool, error) { return nil, nil },
+
+		AwaitedFiles: func(_ context.Context, from crdt.Device) (int, error) { return o.awaited[from], nil },
 	})
 }
 
@@ -198,4 +202,14 @@ func TestOnlyAnotherPCCanBeMarked(t *testing.T) {
 	} {
 		testkit.Refused(t, device, o.at(o.pc).SetInUse(t.Context(), "lan", device, false), code)
 	}
+}
+
+func TestAMachineIsPutAwayOnlyOnceItsFilesHaveArrived(t *testing.T) {
+	o := newOffice(t)
+	o.awaited = map[crdt.Device]int{o.spare.ID: 1, o.pc.ID: 1}
+	testkit.Refused(t, "the mark", o.setInUse(o.main, false), node.Conflict)
+	testkit.Check(t, o.setInUse(o.main, true))
+	delete(o.awaited, o.spare.ID)
+	testkit.Check(t, o.setInUse(o.main, false))
+	o.shows(o.main, "spare not in use")
 }

@@ -72,9 +72,23 @@ func (s *Service) SetInUse(ctx context.Context, officer, device string, inUse bo
 			"saves of that machine haven't arrived here (%d); let it sync first, or press Replace if it is broken",
 			m.missing)
 	default:
+		if err := s.checkFiles(ctx, m.Device); err != nil {
+			return err
+		}
 		saves = int64(m.saves)
 	}
 	change := spares.Put(device, spares.Device.Set(device), spares.Saves.Set(saves))
 	change.Restate = true
 	return spares.Save(ctx, s.cfg.Unfiltered, officer, change)
+}
+
+// checkFiles refuses to put away a machine that may have the only copy of a file.
+func (s *Service) checkFiles(ctx context.Context, device crdt.Device) error {
+	awaited, err := s.cfg.AwaitedFiles(ctx, device)
+	if err != nil || awaited == 0 {
+		return err
+	}
+	return node.Errorf(node.Conflict,
+		"Máy đó còn %d tệp đính kèm chưa về tới đây. Hãy bật máy cho đồng bộ xong trước; nếu máy hỏng, bấm Thay máy.",
+		"files of that machine haven't arrived here (%d); let it sync first, or press Replace if it is broken", awaited)
 }
