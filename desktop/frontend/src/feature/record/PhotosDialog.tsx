@@ -74,6 +74,8 @@ function Row({ photo, kept, onKeep, enlarged, onToggle }: RowProps) {
   const { t, language } = useWords(recordTexts)
   const [small, setSmall] = useState<File>()
   useEffect(() => void photo.small.then(setSmall), [photo])
+  const [located, setLocated] = useState(false)
+  useEffect(() => void photo.staysLocated.then(setLocated), [photo])
   const [flaw, setFlaw] = useState<Flaw | null>(null)
   // A file that has become unreadable fails when it is uploaded.
   useEffect(() => void flawOf(photo.original).then(setFlaw, () => setFlaw(null)), [photo])
@@ -96,8 +98,9 @@ function Row({ photo, kept, onKeep, enlarged, onToggle }: RowProps) {
         <span className={css.name}>{name}</span>
         <b>{kept || isUnchanged ? t('files.photos.unchanged', { size: before }) : `${before} → ${after}`}</b>
         {flaw !== null && <Note tone="wait">{t(`files.photos.${flaw}`)}</Note>}
+        {located && <Note tone="wait">{t('files.photos.located')}</Note>}
       </div>
-      {!isUnchanged && (
+      {(!isUnchanged || located) && (
         <Checkbox
           label={t('files.photos.keep')}
           checked={kept}

@@ -2,7 +2,8 @@
 import { drawPicture } from '../../base/ui/drawPicture'
 import { flawOf } from './flaws'
 
-const photoTypes = ['image/jpeg', 'image/png', 'image/webp']
+/** GIF and SVG files come from no camera. */
+const photoTypes = /^image\/(?!gif|svg)/
 
 /** A4 at 200 dpi has 2339 by 1654 pixels. The rest is for the table around the paper, a seventh of each side. */
 const leastSides = { longer: 2730, shorter: 1930 }
@@ -16,13 +17,13 @@ const leastSaving = 0.2
 
 /** The Exif entry that points to GPS data, in both byte orders, a latitude in XMP, and a PNG's packed metadata. */
 const locationMarks = ['\x88\x25\0\x04\0\0\0\x01', '\x25\x88\x04\0\x01\0\0\0', 'GPSLatitude', 'Raw profile type']
-const metadataBytes = 128 * 1024
 
-/** PNG and WebP files may have their metadata at the end. */
-async function hasLocation(file: Blob): Promise<boolean> {
-  const bytes = new Uint8Array(await new Blob([file.slice(0, metadataBytes), file.slice(-metadataBytes)]).arrayBuffer())
-  const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')
-  return locationMarks.some((mark) => text.includes(mark))
+/** Whether a picture may say where it was taken. Metadata can be anywhere in a file, and JPEG XL compresses it. */
+export async function hasLocation(file: Blob): Promise<boolean> {
+  const decoder = new TextDecoder('latin1') // Browsers map some bytes to other letters, so the marks are decoded too.
+  const text = decoder.decode(new Uint8Array(await file.arrayBuffer()))
+  const isIn = (mark: string) => text.includes(decoder.decode(Uint8Array.from(mark, (letter) => letter.charCodeAt(0))))
+  return locationMarks.some(isIn) || (await flawOf(file)) === 'jxl'
 }
 
 const withoutEnding = (name: string) => name.replace(/\.[^.]*$/, '')
@@ -35,7 +36,8 @@ const isSignedBy = ({ name }: File, other: string) =>
 export async function isPhoto(file: File, names: string[]): Promise<boolean> {
   if (names.some((name) => isSignedBy(file, name))) return false
   if ((await flawOf(file)) !== null) return true
-  return photoTypes.includes(file.type) && (file.size > smallBytes || hasLocation(file))
+  if (photoTypes.test(file.type)) return file.size > smallBytes || hasLocation(file)
+  return ['', 'application/octet-stream'].includes(file.type) && hasLocation(file)
 }
 
 /** Returns a smaller copy, or the photo itself if it can't be decoded or a copy would gain nothing. */

@@ -236,6 +236,7 @@ export default {
       heic: 'A HEIC photo can’t be shown here, or cleared of its location. Better save it as JPEG or PDF.',
       tiff: 'A TIFF picture can’t be shown here, or cleared of its location. Better scan it again as PDF or JPEG.',
       truncated: 'The end of this picture is missing, so it stays as it is, with its location. Better copy it again.',
+      located: 'This picture may say where it was taken. It is attached only if you tick “Keep the original”.',
       title: 'Make photos smaller before attaching them',
       why: 'A smaller photo reaches the province sooner, and no longer says where it was taken. Press one to check it. Keep the original of a map, or of a paper larger than A4.',
       enlarge: 'Enlarge {{name}}',

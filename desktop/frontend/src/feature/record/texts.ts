@@ -224,6 +224,7 @@ export const recordTexts = defineTexts({
       heic: 'Máy không xem được ảnh HEIC và không bỏ được vị trí chụp. Nên lưu lại ảnh dạng JPEG hoặc PDF.',
       tiff: 'Máy không xem được ảnh TIFF và không bỏ được vị trí chụp. Nên quét lại thành PDF hoặc JPEG.',
       truncated: 'Ảnh này bị thiếu phần cuối nên được giữ nguyên, kể cả vị trí chụp. Nên chép hoặc chụp lại.',
+      located: 'Ảnh này có thể ghi vị trí chụp, nên chỉ được đính kèm khi bạn chọn “Giữ ảnh gốc”.',
       title: 'Thu nhỏ ảnh trước khi đính kèm',
       why: 'Ảnh thu nhỏ lên tỉnh nhanh hơn và không còn ghi vị trí chụp. Bấm vào ảnh để xem lại. Với bản đồ hay giấy lớn hơn khổ A4, hãy giữ ảnh gốc.',
       enlarge: 'Xem to {{name}}',
