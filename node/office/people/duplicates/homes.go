@@ -96,6 +96,7 @@ func (g *Groups) joinHouseholds(from households.Reader) error {
 			g.homes[old] = homes[0]
 		}
 	}
+	defer g.followChains() // Only the stayers settle which merges hold.
 	if len(g.mayEmpty) == 0 {
 		return nil
 	}
@@ -106,6 +107,19 @@ func (g *Groups) joinHouseholds(from households.Reader) error {
 			delete(g.homes, r.Household)
 		}
 	})
+}
+
+// followChains makes every merged household lead to one that isn't merged itself. Of a circle, the last by ID stays.
+func (g *Groups) followChains() {
+	steps, joined := g.homes, map[households.ID][]households.ID{}
+	g.homes = map[households.ID]households.ID{}
+	for _, old := range slices.SortedFunc(maps.Keys(steps), compareIDs) {
+		if home := g.Home(steps[old]); home != old {
+			for _, id := range append(joined[old], old) {
+				g.homes[id], joined[home] = home, append(joined[home], id)
+			}
+		}
+	}
 }
 
 // joinCouples merges two households that have one couple under different heads, if a partner was kept in each.
