@@ -65,7 +65,7 @@ func TestImportProposesTiesAndAppliesNoneUntilTheyAreConfirmed(t *testing.T) {
 
 	for _, bad := range []map[string]string{{"copies": "XX"}, {"officer:lan": "DC.01"}, {"officer:x": asOfficer}} {
 		bad["dossiers"] = notScored
-		_, err := m.Choose(t.Context(), m.as("chair"), ScoreChoices{bad})
+		_, err := m.Choose(t.Context(), m.as("chair"), ScoreChoices{Choices: bad})
 		testkit.Refused(t, fmt.Sprint(bad), err, node.Invalid)
 	}
 	testkit.Equal(t, "after the refusals", m.sheet("lan").Score.Assigned, 8)

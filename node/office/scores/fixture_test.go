@@ -107,7 +107,7 @@ func (m *machine) acceptProposals() {
 }
 
 func (m *machine) choose(choices map[string]string) {
-	testkit.Must(m.Choose(m.t.Context(), m.as("chair"), ScoreChoices{choices}))
+	testkit.Must(m.Choose(m.t.Context(), m.as("chair"), ScoreChoices{Choices: choices}))
 }
 
 func (m *machine) as(id string) route.Caller {

@@ -63,7 +63,7 @@ var (
 		fields.Collection
 		About  fields.Text `field:"Ve"` // a kind of work, or officerKey and a sign-in name
 		Choice fields.Text `field:"Chon"`
-		From   fields.Text `field:"TuNgay"` // of the catalogue from which a product was chosen
+		From   fields.Text `field:"TuNgay"` // of a product's catalogue, or of a change in how an officer is scored
 	}]("score_choices", keeper)
 
 	storedParts = fields.Declare[struct {

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -34,7 +35,10 @@ type ScoreSetup struct {
 // ScoreChoices are answers, by the keys of a [ScoreSetup].
 type ScoreChoices struct {
 	Choices map[string]string `json:"choices"`
+	From    string            `json:"from,omitempty" maxLength:"7" doc:"The month of officers' changes; absent: now."`
 }
+
+const monthLayout = "2006-01"
 
 // usualNames has the words by which a catalogue usually names the work of a register.
 var usualNames = map[string]string{
@@ -158,6 +162,16 @@ func (o *Office) Choose(ctx context.Context, caller route.Caller, in ScoreChoice
 	if err != nil {
 		return setup, err
 	}
+	thisMonth := o.today()[:len(monthLayout)]
+	month := cmp.Or(in.From, thisMonth)
+	if _, notAMonth := time.Parse(monthLayout, month); notAMonth != nil || month > thisMonth {
+		return setup, invalid("Hãy chọn tháng này hoặc một tháng trước đó.", "choose this month or an earlier one")
+	}
+	c := storedChoices
+	stored, err := c.List(o.Unfiltered)
+	if err != nil {
+		return setup, err
+	}
 	questions := slices.Concat(setup.Officers, setup.Ties)
 	for _, key := range slices.Sorted(maps.Keys(in.Choices)) {
 		choice, from := in.Choices[key], setup.Catalogue.From
@@ -165,12 +179,22 @@ func (o *Office) Choose(ctx context.Context, caller route.Caller, in ScoreChoice
 		if strings.HasPrefix(key, officerKey) {
 			from, valid = "", slices.Contains([]string{asOfficer, asHead, asOutsideHead}, choice)
 		}
-		asked := slices.ContainsFunc(questions, func(q ScoreChoice) bool { return q.Key == key })
-		if !asked || !valid && choice != notScored {
+		asked := slices.IndexFunc(questions, func(q ScoreChoice) bool { return q.Key == key })
+		if asked < 0 || !valid && choice != notScored {
 			return setup, invalid("Có lựa chọn không còn trong danh sách. Hãy mở lại trang.",
 				"one of the choices isn't on offer; open the page again")
 		}
-		c := storedChoices
+		if before := questions[asked].Chosen; strings.HasPrefix(key, officerKey) && before != "" {
+			if choice == before {
+				continue
+			}
+			from = month + "-01" // Her earlier months stay as they were, and it replaces the choices for later ones.
+			for _, later := range stored {
+				if c.About.Get(later.Values) == key && c.From.Get(later.Values) > from {
+					changes = append(changes, c.Update(later.ID, c.Choice.Set(choice)))
+				}
+			}
+		}
 		changes = append(changes, c.Put(key+"@"+from, c.About.Set(key), c.Choice.Set(choice), c.From.Set(from)))
 	}
 	if err := storedChoices.Save(ctx, o.Unfiltered, caller.Officer.Name, changes...); err != nil {

@@ -30,7 +30,7 @@ type staff struct {
 	choices     map[string]string
 }
 
-// staff returns the office as it is now, with the products that were chosen for the catalogue of a day.
+// staff returns the office as it is now, with the choices that hold on a day.
 func (o *Office) staff(day string) (s staff, err error) {
 	s = staff{pack: o.Pack(), byName: map[string]string{}, choices: map[string]string{}}
 	if _, ok := s.pack.Collection(storedSteps.Name()); !ok {

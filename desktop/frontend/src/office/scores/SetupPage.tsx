@@ -14,6 +14,7 @@ import css from './scores.module.css'
 import { productOptions } from './StepDialog'
 import { type ScoreChoice, type ScoreSetup, scoresCalls } from './calls'
 import { scoresPaths } from './paths'
+import { isYear, periodName, periodsUntil, useThisMonth } from './periods'
 import { scoresTexts } from './texts'
 
 export function SetupPage() {
@@ -55,12 +56,20 @@ function Choices({ setup: { catalogue, officers, ties } }: { setup: ScoreSetup }
   const notice = useNotice()
   const [changed, setChanged] = useState<Record<string, string>>({})
   const valueOf = ({ key, chosen, proposed }: ScoreChoice) => changed[key] ?? (chosen || proposed)
+  const thisMonth = useThisMonth()
+  const [from, setFrom] = useState<string>()
+  const months = periodsUntil(thisMonth ?? '').filter((period) => !isYear(period))
   const save = useWrite(
     ['records', 'scores'],
-    () => api.chooseScoring(Object.fromEntries([...officers, ...ties].map((choice) => [choice.key, valueOf(choice)]))),
+    () =>
+      api.chooseScoring({
+        choices: Object.fromEntries([...officers, ...ties].map((choice) => [choice.key, valueOf(choice)])),
+        ...(from !== undefined && { from }),
+      }),
     {
       onSuccess: () => {
         setChanged({})
+        setFrom(undefined)
         notice(t('scores.chosen'))
       },
     },
@@ -102,6 +111,15 @@ function Choices({ setup: { catalogue, officers, ties } }: { setup: ScoreSetup }
             />
           ))}
         </FieldGrid>
+        {officers.some((choice) => choice.chosen !== '' && valueOf(choice) !== choice.chosen) && (
+          <NativeSelect
+            mt="md"
+            label={t('scores.from')}
+            value={from ?? thisMonth ?? ''}
+            data={months.map((value) => ({ value, label: periodName(value, t) }))}
+            onChange={(event) => setFrom(event.currentTarget.value)}
+          />
+        )}
       </Card>
       <Card title={t('scores.ties')}>
         <p>{t('scores.tiesHint')}</p>

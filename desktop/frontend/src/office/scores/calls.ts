@@ -24,7 +24,8 @@ export const scoresCalls = ({ client, run }: Transport) => ({
     run(client.POST('/api/v0/scores/{period}/{officer}/form', at({ period, officer }))),
   scoresWaiting: () => run(client.GET('/api/v0/scoring/waiting')),
   scoreSetup: () => run(client.GET('/api/v0/scoring')),
-  chooseScoring: (choices: Record<string, string>) => run(client.PUT('/api/v0/scoring', { body: { choices } })),
+  chooseScoring: (body: { choices: Record<string, string>; from?: string }) =>
+    run(client.PUT('/api/v0/scoring', { body })),
   previewCatalogue: (content: string) => run(client.POST('/api/v0/scoring/catalogue/preview', { body: { content } })),
   importCatalogue: (body: CatalogueFile) => run(client.POST('/api/v0/scoring/catalogue', { body })),
   scoreCounts: (period: string) => run(client.GET('/api/v0/province/scores/{period}', at({ period }))),

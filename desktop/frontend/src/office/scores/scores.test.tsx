@@ -196,7 +196,7 @@ it('confirms the proposals together with what the administrator changed or chose
   await userEvent.selectOptions(await screen.findByLabelText('Lan'), 'head')
   await userEvent.click(screen.getByRole('button', { name: 'Xác nhận các lựa chọn' }))
   const chosen = { 'officer:lan': 'head', documents: 'DC.05', copies: 'none' }
-  await waitFor(() => expect(api.chooseScoring).toHaveBeenCalledWith(chosen))
+  await waitFor(() => expect(api.chooseScoring).toHaveBeenCalledWith({ choices: chosen }))
 })
 
 it("counts a commune's grades at the province", async () => {
@@ -321,4 +321,19 @@ it.each([
   await drawSheet(sheet({ status, may: ['confirm'] }))
   const dialog = await open('Xác nhận phiếu')
   expect(dialog.getAllByRole('textbox').at(at)).toBe(dialog.getByLabelText('Lý do'))
+})
+
+it('asks from which month an officer is scored in another way', async () => {
+  const setup: ScoreSetup = {
+    catalogue: { from: '2026-06-01', basis: 'QĐ 283', province: false, products },
+    officers: [{ key: 'officer:lan', label: both('Lan'), chosen: 'officer', proposed: 'officer' }],
+    ties: [],
+  }
+  const answer = () => Promise.resolve(setup)
+  const { api } = await draw(<SetupPage />, { api: fakeApi({ scoreSetup: answer, chooseScoring: vi.fn(answer) }) })
+  await userEvent.selectOptions(await screen.findByLabelText('Lan'), 'head')
+  await userEvent.selectOptions(await screen.findByLabelText(/từ tháng/i), '2026-01')
+  await userEvent.click(screen.getByRole('button', { name: 'Xác nhận các lựa chọn' }))
+  const sent = { choices: { 'officer:lan': 'head' }, from: '2026-01' }
+  await waitFor(() => expect(api.chooseScoring).toHaveBeenCalledWith(sent))
 })
