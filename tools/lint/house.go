@@ -38,7 +38,7 @@ var builtFiles = Excuses{
 // shrinkingLists are what the tests of merging and of growth let pass. Lower a count when you mend a fault, and never
 // raise one.
 var shrinkingLists = []exceptionList{
-	{"node/testkit/pairs/limits.go", "limits", 28},
+	{"node/testkit/pairs/limits.go", "limits", 27},
 	{"node/testkit/pairs/contradictions.go", "contradictions", 9},
 	{"node/app/daemon/growthroutes_test.go", "readsEverything", 5},
 	{"node/app/daemon/growthroutes_test.go", "stillGrows", 17},

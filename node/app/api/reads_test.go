@@ -95,6 +95,7 @@ func TestReadsNeitherWriteNorStream(t *testing.T) {
 // slowClient takes 64 KiB a second, and only counts them.
 type slowClient struct {
 	*httptest.ResponseRecorder
+	wait     func(time.Duration)
 	deadline time.Time
 	taken    atomic.Int64
 }
@@ -102,7 +103,7 @@ type slowClient struct {
 func (c *slowClient) SetWriteDeadline(at time.Time) error { c.deadline = at; return nil }
 
 func (c *slowClient) WriteString(text string) (int, error) {
-	if time.Sleep(time.Duration(len(text)) * time.Second / (64 << 10)); time.Now().After(c.deadline) {
+	if c.wait(time.Duration(len(text)) * time.Second / (64 << 10)); time.Now().After(c.deadline) {
 		return 0, os.ErrDeadlineExceeded
 	}
 	c.taken.Add(int64(len(text)))
@@ -112,7 +113,7 @@ func (c *slowClient) WriteString(text string) (int, error) {
 func TestLargeReadsWaitForASlowClientAndAllArrive(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const size = 1 << 20
-		client, body := &slowClient{ResponseRecorder: httptest.NewRecorder()}, make([]byte, size)
+		client, body := &slowClient{ResponseRecorder: httptest.NewRecorder(), wait: time.Sleep}, make([]byte, size)
 		var made atomic.Int64
 		var tooMany atomic.Bool
 		answerReads(client, make([]Read, 64), func(Read) (int, []byte) {

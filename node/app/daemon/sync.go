@@ -178,18 +178,22 @@ func (d *Daemon) listenThin() (err error) {
 	return nil
 }
 
+// packetTime reads the clock by which datagrams are timed.
+func (d *Daemon) packetTime() time.Time {
+	if d.opts.PacketClock != nil {
+		return d.opts.PacketClock()
+	}
+	return d.opts.clock.System()
+}
+
 func (d *Daemon) newThinHost() (*thin.Host, error) {
 	keys := []*ecdh.PrivateKey{d.self.Keys.Noise}
 	if d.self.Keys.NoiseBefore != nil {
 		keys = append(keys, d.self.Keys.NoiseBefore)
 	}
-	now := d.opts.PacketClock
-	if now == nil {
-		now = d.opts.clock.System
-	}
 	return thin.NewHost(thin.HostConfig{
 		Keys: keys, Directory: d.self.Directory, Listen: d.self.Config.Thin, MaxLines: maxPeers,
-		Now: now, Rand: d.opts.Rand, AcceptRevoked: true, Count: d.trafficCounter(),
+		Now: d.packetTime, Rand: d.opts.Rand, AcceptRevoked: true, Count: d.trafficCounter(),
 		Frugal: d.routing.meter.IsLow,
 		// Only the chooser dials, so it exists by then.
 		Overdue: func(peer ed25519.PublicKey, overdue bool) { d.routing.chooser.ThinOverdue(peer, overdue) },

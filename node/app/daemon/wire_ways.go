@@ -48,7 +48,7 @@ func (d *Daemon) makeRouter() {
 	}
 	d.routing.connected, d.routing.changed = loop.NewSignal(), loop.NewSignal()
 	d.router = connections.New(connections.Config{
-		Self: d.self, Settings: d.routing.settings,
+		Self: d.self, Settings: d.routing.settings, PacketClock: d.packetTime,
 		Peers: func() ([]datadir.Peer, error) {
 			peers, err := d.configuredPeers()
 			return append(peers, d.routing.caller.Calling()...), err

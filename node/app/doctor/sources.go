@@ -64,7 +64,7 @@ func FromPublicFiles(cfg Config, rand io.Reader) (*Service, error) {
 	}
 	router := connections.New(connections.Config{
 		Self: self, Log: cfg.Log, Peers: func() ([]datadir.Peer, error) { return self.Config.Peers, nil },
-		Announced: func(crdt.Device) ([][]string, error) { return nil, nil },
+		Announced: func(crdt.Device) ([][]string, error) { return nil, nil }, PacketClock: cfg.Now,
 	})
 	network := Network{
 		Peers: func() []PeerStatus { return IdlePeers(self, nil) },

@@ -101,7 +101,7 @@ func (r *Router) probeThin(ctx context.Context, address string, server ed25519.P
 		return ErrNotProbed
 	}
 	host, err := thinlink.NewHost(thinlink.HostConfig{
-		Keys: []*ecdh.PrivateKey{self.Keys.Noise}, Directory: self.Directory, Now: time.Now, Rand: rand.Reader,
+		Keys: []*ecdh.PrivateKey{self.Keys.Noise}, Directory: self.Directory, Now: r.cfg.PacketClock, Rand: rand.Reader,
 	})
 	if err != nil {
 		return err

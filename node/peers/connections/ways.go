@@ -13,6 +13,7 @@ import (
 	"log/slog"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/base/system/ports"
@@ -64,7 +65,9 @@ type Config struct {
 	AnnouncedThin func(server crdt.Device) ([]string, error)
 	// Connected is called when a server has been reached.
 	Connected func()
-	Log       *slog.Logger
+	// PacketClock times a probe of the thin link, which needs Self's key for that link.
+	PacketClock func() time.Time
+	Log         *slog.Logger
 }
 
 // Router knows a node's ways to the servers above it.

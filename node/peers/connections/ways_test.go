@@ -66,7 +66,7 @@ func newOffice(t *testing.T) *office {
 func (o *office) restart() {
 	peers := []datadir.Peer{{Device: o.server.Claims.Device.String(), Address: "old:8740", Thin: o.configuredThin}}
 	o.router = New(Config{
-		Self: o.self, Settings: o.Settings, Connected: func() {}, Log: testkit.Log,
+		Self: o.self, Settings: o.Settings, Connected: func() {}, PacketClock: time.Now, Log: testkit.Log,
 		Peers:         func() ([]datadir.Peer, error) { return peers, nil },
 		Announced:     func(crdt.Device) ([][]string, error) { return o.announced, nil },
 		AnnouncedThin: func(crdt.Device) ([]string, error) { return o.announcedThin, nil },
