@@ -10730,6 +10730,8 @@ export interface components {
 			/** @description This machine can't offer it until it is protected. */
 			needs_protection?: boolean;
 			title: string;
+			/** @description Other machines to protect before a further slip offers it. */
+			waits_for?: string[] | null;
 		};
 		HamletSlips: {
 			forms: components["schemas"]["HamletSlipForm"][];
@@ -16332,6 +16334,8 @@ export interface components {
 			without_total?: components["schemas"]["ReportWithheld"][] | null;
 		};
 		ReportTying: {
+			/** @description Which cells a disaster's toll would count. */
+			casualties?: components["schemas"]["ReportText"][] | null;
 			figures: components["schemas"]["TieChoice"][];
 			/** @description The first day that the trial numbers count. */
 			from: string;
@@ -19074,6 +19078,8 @@ export interface components {
 			next?: number;
 			/** @description The year has ended, by this machine's clock. */
 			over: boolean;
+			/** @description If any, reopening takes one's Vietnamese. */
+			reasons?: components["schemas"]["Text"][];
 			/**
 			 * Format: int64
 			 * @description These count in the total, and have no row.
