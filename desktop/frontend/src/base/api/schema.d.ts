@@ -16958,6 +16958,8 @@ export interface components {
 			choices: {
 				[key: string]: string;
 			};
+			/** @description The month of officers' changes; absent: now. */
+			from?: string;
 		};
 		ScoreCount: {
 			commune: string;

@@ -33,44 +33,40 @@ export function Tasks({ schema, title, listed = title, tasks, asked = [], insert
   const usualWork = useUsualWork()
   const isRead = useFirstAnswers()
   const chances = useDelays(tasks, isRead)?.chances ?? []
-  const rows = workOf(
-    schema,
-    isRead ? tasks.map((task) => ({ task })) : [],
-    ({ task }, collection) => {
-      const { missing, phone, submission } = task
-      const usual = usualWork({ task })
-      const decisions = asked.filter((row) => row.task.id === task.id)
-      // What was reported or asked for has to be read before it is approved.
-      const why = decisions
-        .flatMap((row) => row.why)
-        .map(label)
-        .filter((words) => !usual.notes.includes(words))
-      // A task that was made from a document or a letter has the same text as its origin.
-      const hasTwin = tasks.some((other) => other.about === task.about && other.collection !== task.collection)
-      const obstacles = dotted(submission?.reason, ...(submission?.lacks ?? []).map(label))
-      const steps = decisions.length > 0 ? decisions.flatMap((row) => row.steps) : usual.steps
-      const notes = [
-        chances.some(({ id, level }) => id === task.id && level === 'likely') && t('today.mayBeLate'),
-        // A row's step tells where the work stands.
-        steps.length === 0 && task.status && label(task.status),
-      ]
-      return {
-        steps,
-        mainNote: hasTwin && why.length === 0 && label(collection.label),
-        notes: why.length > 0 ? [] : notes,
-        hints: [...notes, ...usual.notes],
-        reason: (
-          <>
-            {why.length > 0 && <small>{dotted(...why)}</small>}
-            {obstacles !== '' && <p className={css.obstacles}>{obstacles}</p>}
-          </>
-        ),
-        warnings: usual.warnings,
-        advice: missing.length > 0 && phone && t('today.call', { phone }),
-        mark: submission !== undefined && submission.state !== 'unsent' && <StateChip state={submission.state} />,
-      }
-    },
-  )
+  const rows = workOf(schema, isRead ? tasks.map((task) => ({ task })) : [], ({ task }, collection) => {
+    const { missing, phone, submission } = task
+    const usual = usualWork({ task })
+    const decisions = asked.filter((row) => row.task.id === task.id)
+    // What was reported or asked for has to be read before it is approved.
+    const why = decisions
+      .flatMap((row) => row.why)
+      .map(label)
+      .filter((words) => !usual.notes.includes(words))
+    // A task that was made from a document or a letter has the same text as its origin.
+    const hasTwin = tasks.some((other) => other.about === task.about && other.collection !== task.collection)
+    const obstacles = dotted(submission?.reason, ...(submission?.lacks ?? []).map(label))
+    const steps = decisions.length > 0 ? decisions.flatMap((row) => row.steps) : usual.steps
+    const notes = [
+      chances.some(({ id, level }) => id === task.id && level === 'likely') && t('today.mayBeLate'),
+      // A row's step tells where the work stands.
+      steps.length === 0 && task.status && label(task.status),
+    ]
+    return {
+      steps,
+      mainNote: hasTwin && why.length === 0 && label(collection.label),
+      notes: why.length > 0 ? [] : notes,
+      hints: [...notes, ...usual.notes],
+      reason: (
+        <>
+          {why.length > 0 && <small>{dotted(...why)}</small>}
+          {obstacles !== '' && <p className={css.obstacles}>{obstacles}</p>}
+        </>
+      ),
+      warnings: usual.warnings,
+      advice: missing.length > 0 && phone && t('today.call', { phone }),
+      mark: submission !== undefined && submission.state !== 'unsent' && <StateChip state={submission.state} />,
+    }
+  })
   return (
     <WorkTable
       {...{ schema, inserts, empty }}
