@@ -766,3 +766,21 @@ func TestAHandoutLeavesOutThoseWhoAreGoneUnlessTheyAreAskedFor(t *testing.T) {
 		}
 	}
 }
+
+func TestAHandoutKeepsSomeoneWhoseDeathNobodyHasConfirmed(t *testing.T) {
+	a := newOffice(t)
+	noted := born(an, 1950)
+	noted.Note = households.JoinNote("Đã chết", "")
+	a.home("Đoài", noted)
+	for _, from := range []string{households.Households, households.Residents} {
+		caller := route.Caller{
+			Records: visibletest.As(a.node, a.Pack(), nil),
+			Query: func(context.Context, string, route.SearchBody) (engine.Query, error) {
+				return engine.Query{Collection: from}, nil
+			},
+		}
+		if found := testkit.Must(a.search(t.Context(), caller, &NewHandout{From: from})); len(found) != 1 {
+			t.Errorf("%s: got %d rows, want hers, for an officer to review", from, len(found))
+		}
+	}
+}

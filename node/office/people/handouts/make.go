@@ -97,13 +97,14 @@ func asksForGone(q engine.Query) bool {
 }
 
 // goneIn returns the records of those who don't live here, and of the households that they have left empty. A
-// household whose members were never recorded isn't among them.
+// household whose members were never recorded isn't among them, and a death that nobody has confirmed is for review.
 func goneIn(roll *households.Roll) map[households.ID]bool {
-	gone := map[households.ID]bool{}
+	gone, inDoubt := map[households.ID]bool{}, map[households.ID]bool{}
 	for id, p := range roll.People {
-		gone[id] = !p.LivesHere()
+		gone[id] = !p.LivesHere() && !p.SaidDead
 		if home := roll.Homes[p.Household]; home != nil && len(home.Members) == 0 {
-			gone[home.ID] = true
+			inDoubt[home.ID] = inDoubt[home.ID] || p.SaidDead
+			gone[home.ID] = !inDoubt[home.ID]
 		}
 	}
 	for id, home := range roll.Homes {
