@@ -59,6 +59,7 @@ func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 			read = prefer(read, func(w crdt.Write) bool { return r.tookFirst(w, r.Current(f)) })
 		}
 		return prefer(prefer(read, savesOf(r.workOnTakenBack(r.Current(f))).made), r.completes)
+	case read.Siblings[0].Dot.Log.Class != crdt.ClassBulk: // Between typed values the policy decides.
 	case f.Policy == schema.PolicyLWW && f.KeptBy == "" && c.KeptBy == "" && f.Name != c.StatusField:
 		// An import that had seen the typed value would have asked before it replaced it.
 		return prefer(read, func(w crdt.Write) bool { return w.Dot.Log.Class != crdt.ClassBulk && isFilled(w) })
