@@ -161,6 +161,8 @@ func (s *saving) askForNumber(context.Context) error {
 	}
 	if asks {
 		s.said[n.Asked] = s.Desk.Now().UnixMilli()
+	} else if n.Waits == "" && s.before[n.Asked] != nil && s.said[n.Number] != nil {
+		s.said[n.Asked] = nil // The series may have no holder to see the typed number.
 	}
 	return err
 }

@@ -159,3 +159,21 @@ func TestDocumentWaitsForItsNumberFromItsRegistrationUnlessAnotherSystemGivesIt(
 		}
 	}
 }
+
+func TestDocumentWaitsNoLongerOnceItsNumberIsTyped(t *testing.T) {
+	w, pack := testkit.NewWorld(t), testkit.Pack(t)
+	box := w.Box("00001")
+	desk := &reception.Desk{Engine: box.Engine, Pack: func() *schema.Pack { return pack }, Now: w.Now}
+	clerk := Office{Engine: box.Engine, Whole: box.Engine, Desk: desk, Me: auth.Officer{ID: "hoa"}}
+	documents, _ := pack.Collection("documents")
+	id := box.Create(documents.ID, testkit.Must(clerk.Complete(t.Context(), documents, engine.Change{
+		Collection: documents.ID, Values: map[string]any{"TrichYeu": "Thử"},
+	}))[0].Values)
+	box.Write(testkit.Must(clerk.Complete(t.Context(), documents, engine.Change{
+		Collection: documents.ID, Record: &id, Seen: testkit.Must(box.Get(t.Context(), documents.ID, id)).Version,
+		Values: map[string]any{"SoDen": "125"},
+	}))[0])
+	if v := testkit.Must(box.Get(t.Context(), documents.ID, id)); v.Values["XinSoLuc"] != nil {
+		t.Errorf("number %v still waits for a number", v.Values["SoDen"])
+	}
+}
