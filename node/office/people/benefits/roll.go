@@ -139,7 +139,7 @@ func (c *commune) addPeople(roll *households.Roll, pack *schema.Pack, covered ho
 			roll.People[id] = listed
 		}
 		if p.isSaidDead() {
-			listed.Status, listed.SaidDead = households.Died, true
+			listed.Status = households.Died
 		}
 		if home := roll.Homes[p.Household]; home != nil {
 			listed.Hamlet = cmp.Or(p.Hamlet, home.Hamlet)

@@ -13,7 +13,6 @@ import (
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/feature/route"
-	"github.com/vungxa/vungxa/node/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/office/people/benefits"
 	"github.com/vungxa/vungxa/node/office/people/damages"
 	"github.com/vungxa/vungxa/node/office/people/duplicates"
@@ -733,54 +732,5 @@ func TestAHandoutKeepsWhatItsListLacked(t *testing.T) {
 	v := a.laptop("Đức").view()
 	if v.Gaps == nil || v.Gaps.Unlisted != 1 || v.Gaps.Unplaced != 2 || v.Totals.Rows != 1 || len(v.History) > 0 {
 		t.Errorf("the hand-out is %+v with the gaps %+v, want one hamlet and two poverty rows", v, v.Gaps)
-	}
-}
-
-func TestAHandoutLeavesOutThoseWhoAreGoneUnlessTheyAreAskedFor(t *testing.T) {
-	a := newOffice(t)
-	dead, left := born("Lò Văn Mất", 1940), born("Lò Văn Đi", 1990)
-	dead.Status, left.Status = households.Died, households.Left
-	a.home("Đoài", dead, born(an, 1950))
-	emptied, _ := a.home("Đoài", left)
-	a.add(households.Household{Head: "Lò Văn Mới", Hamlet: "Đoài"}) // Its members aren't recorded yet.
-	const homes, people = households.Households, households.Residents
-	byStatus := []engine.Filter{{Field: households.FieldStatus, Op: engine.Equal, Value: string(households.Left)}}
-	for name, c := range map[string]struct {
-		q    engine.Query
-		only []string
-		want int
-	}{
-		"all people":         {q: engine.Query{Collection: people}, want: 1},
-		"a name":             {q: engine.Query{Collection: people, Text: "Văn"}},
-		"those who left":     {q: engine.Query{Collection: people, Filters: byStatus}, want: 1},
-		"all households":     {q: engine.Query{Collection: homes}, want: 2},
-		"a chosen household": {q: engine.Query{Collection: homes}, only: []string{emptied}, want: 1},
-	} {
-		caller := route.Caller{
-			Records: visibletest.As(a.node, a.Pack(), nil),
-			Query:   func(context.Context, string, route.SearchBody) (engine.Query, error) { return c.q, nil },
-		}
-		found := testkit.Must(a.search(t.Context(), caller, &NewHandout{From: c.q.Collection, Only: c.only}))
-		if len(found) != c.want {
-			t.Errorf("%s: got %d rows, want %d", name, len(found), c.want)
-		}
-	}
-}
-
-func TestAHandoutKeepsSomeoneWhoseDeathNobodyHasConfirmed(t *testing.T) {
-	a := newOffice(t)
-	noted := born(an, 1950)
-	noted.Note = households.JoinNote("Đã chết", "")
-	a.home("Đoài", noted)
-	for _, from := range []string{households.Households, households.Residents} {
-		caller := route.Caller{
-			Records: visibletest.As(a.node, a.Pack(), nil),
-			Query: func(context.Context, string, route.SearchBody) (engine.Query, error) {
-				return engine.Query{Collection: from}, nil
-			},
-		}
-		if found := testkit.Must(a.search(t.Context(), caller, &NewHandout{From: from})); len(found) != 1 {
-			t.Errorf("%s: got %d rows, want hers, for an officer to review", from, len(found))
-		}
 	}
 }

@@ -55,7 +55,6 @@ func (e *entry) gaps() (g HandoutGaps, ok bool) {
 }
 
 // search returns the IDs of all records in the list that a hand-out is made from, and notes its gaps in the request.
-// It leaves out those who have died or left, unless the officer has chosen them or filtered by their status.
 func (s *Service) search(ctx context.Context, caller route.Caller, in *NewHandout) (found []string, err error) {
 	if in.From == damages.Collection {
 		return in.Only, nil
@@ -79,38 +78,7 @@ func (s *Service) search(ctx context.Context, caller route.Caller, in *NewHandou
 			break
 		}
 	}
-	if err != nil || asksForGone(q) {
-		return found, err
-	}
-	roll, err := s.Roll()
-	if err != nil {
-		return nil, err
-	}
-	gone := goneIn(roll)
-	return slices.DeleteFunc(found, func(id string) bool { return gone[idOf(id)] }), nil
-}
-
-func asksForGone(q engine.Query) bool {
-	return len(q.IDs) > 0 || slices.ContainsFunc(q.Filters, func(f engine.Filter) bool {
-		return f.Field == households.FieldStatus && f.Op != engine.Missing && f.Value != string(households.Present)
-	})
-}
-
-// goneIn returns the records of those who don't live here, and of the households that they have left empty. A
-// household whose members were never recorded isn't among them, and a death that nobody has confirmed is for review.
-func goneIn(roll *households.Roll) map[households.ID]bool {
-	gone, inDoubt := map[households.ID]bool{}, map[households.ID]bool{}
-	for id, p := range roll.People {
-		gone[id] = !p.LivesHere() && !p.SaidDead
-		if home := roll.Homes[p.Household]; home != nil && len(home.Members) == 0 {
-			inDoubt[home.ID] = inDoubt[home.ID] || p.SaidDead
-			gone[home.ID] = !inDoubt[home.ID]
-		}
-	}
-	for id, home := range roll.Homes {
-		gone[id] = gone[home.ID]
-	}
-	return gone
+	return found, err
 }
 
 // Make freezes a list. Of a disaster it takes all households if none is given. The hand-out's own record is saved last

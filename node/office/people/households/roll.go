@@ -34,7 +34,6 @@ type Person struct {
 	Hamlet    string // the code of today's hamlet; her household's if her record has none
 	Household ID
 	Status    Status        // Died also while a death that a list notes isn't confirmed
-	SaidDead  bool          // she has that status only by such a note
 	Age       int           // -1 if it is unknown
 	Paid      []PaymentKind // this month; nil if nothing is known, and empty if a list shows that she gets nothing
 	MaybePaid []PaymentKind // by a row that may be hers, or because no list covers that kind

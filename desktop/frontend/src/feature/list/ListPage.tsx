@@ -149,11 +149,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
           {state.deleted ? <ExportDeleted {...pack} /> : selected.length === 0 && <ListMenu {...pack} state={state} />}
           {collection.id === provinceDocuments && <IssueButton {...pack} />}
           {mayCreate && !state.deleted && (from === 'households' || from === 'residents') && (
-            <MakeButton
-              list={{ from, search, only: selected }}
-              n={selected.length || (found.data?.total ?? 0)}
-              mayBeFewer={selected.length === 0 && tally?.found !== found.data?.total}
-            />
+            <MakeButton list={{ from, search, only: selected }} n={selected.length || (found.data?.total ?? 0)} />
           )}
           {mayCreate && (
             <Button onClick={create} rightSection={<kbd aria-hidden>n</kbd>} aria-keyshortcuts="n">

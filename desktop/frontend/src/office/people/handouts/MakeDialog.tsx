@@ -12,13 +12,12 @@ import { handoutsTexts } from './texts'
 
 const answers = ['unpaid', 'paid', 'ignored'] as const
 
-export function MakeDialog({ list, n, mayBeFewer = false, hasStored = false, close }: Source & { close: () => void }) {
+export function MakeDialog({ list, n, hasStored = false, close }: Source & { close: () => void }) {
   const { t, language } = useWords(handoutsTexts)
   const [form, setForm] = useState<NewHandout>(() => ({ ...list, key: newKey(), title: '', goods: 'Gạo', unit: 'kg' }))
   const make = useWrite(handoutsKey, useApi(handoutsCalls).makeHandout, {
     onSuccess: ({ id }) => navigate(handoutsPaths.handout(id), { unguarded: true }),
   })
-  const count = showCount(n, language)
   const ofPeople = list.from === 'residents'
   const input = (name: 'title' | 'money' | 'goods' | 'quantity' | 'unit') => (
     <TextInput
@@ -39,9 +38,7 @@ export function MakeDialog({ list, n, mayBeFewer = false, hasStored = false, clo
     )
   return (
     <FormDialog
-      title={t(ofPeople ? 'handouts.makeForPeople' : 'handouts.makeForHomes', {
-        n: mayBeFewer ? t('handouts.atMost', { n: count }) : count,
-      })}
+      title={t(ofPeople ? 'handouts.makeForPeople' : 'handouts.makeForHomes', { n: showCount(n, language) })}
       onClose={close}
       mutation={make}
       dirty={form.title !== ''}

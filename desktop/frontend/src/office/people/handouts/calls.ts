@@ -27,10 +27,4 @@ export function useAct({ id }: Handout, onSuccess: (saved: { id: string }) => vo
 }
 
 /** The list that a hand-out is made from. `hasStored` says that a disaster's register has amounts for it. */
-export type Source = {
-  list: Pick<NewHandout, 'from' | 'search' | 'report' | 'only'>
-  n: number
-  /** The list has rows that a hand-out may leave out, such as the dead. */
-  mayBeFewer?: boolean
-  hasStored?: boolean
-}
+export type Source = { list: Pick<NewHandout, 'from' | 'search' | 'report' | 'only'>; n: number; hasStored?: boolean }

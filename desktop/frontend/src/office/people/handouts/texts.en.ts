@@ -2,7 +2,6 @@ import type { handoutsTexts } from './texts'
 
 export default {
   handouts: {
-    atMost: 'at most {{n}}',
     makeForHomes: 'A hand-out (households: {{n}})',
     makeForPeople: 'A hand-out (people: {{n}})',
     none: 'None yet. Filter the households or the people, and press “Make a hand-out”.',

@@ -2,7 +2,6 @@ import { defineTexts } from '../../../base/i18n/catalogue'
 
 export const handoutsTexts = defineTexts({
   handouts: {
-    atMost: 'tối đa {{n}}',
     makeForHomes: 'Lập đợt cấp phát cho {{n}} hộ',
     makeForPeople: 'Lập đợt cấp phát cho {{n}} người',
     none: 'Chưa có đợt nào. Hãy lọc danh sách hộ hoặc nhân khẩu, rồi bấm “Lập đợt cấp phát”.',
