@@ -51,7 +51,7 @@ func (o *jobsOffice) joinCentre(year int) {
 
 // nationalReport follows a request from the centre to the office, and the total back.
 func (o *jobsOffice) nationalReport(workbook, period string) {
-	o.ask(o.centre, fmt.Sprintf(`POST reports {"title": "Báo cáo năm", "workbook": %s, %s, "due": %s, "communes": ["04"]}`,
+	o.ask(o.centre, fmt.Sprintf(`POST reports {"title": "Báo cáo", "workbook": %s, %s, "due": %s, "communes": ["04"]}`,
 		workbook, period, asJSON(o.now.AddDate(0, 0, 10))), `"id":"(?P<national>[\w-]+)"`)
 	passOnReport(o.t, o.server, o.noted["national"])
 	o.awaitAnswer("GET reports", o.noted["national"], 1)
