@@ -57,20 +57,32 @@ func newSlowFront(t *testing.T, province *datadir.Config) *slowFront {
 	return f
 }
 
+// forward gives each caller a socket of its own towards the province, since the doctor calls beside the office.
 func (f *slowFront) forward(socket net.PacketConn, province net.Addr) {
-	var office net.Addr
+	inner := map[string]net.PacketConn{}
+	f.relay(socket, func(caller net.Addr) (net.PacketConn, net.Addr) {
+		if inner[caller.String()] == nil {
+			own := testkit.Must(net.ListenPacket("udp", testkit.Loopback()+":0"))
+			inner[caller.String()] = own
+			go f.relay(own, func(net.Addr) (net.PacketConn, net.Addr) { return socket, caller })
+		}
+		return inner[caller.String()], province
+	})
+	for _, own := range inner {
+		_ = own.Close() // The test has ended.
+	}
+}
+
+// relay passes on a socket's datagrams with a delay, until it is closed.
+func (f *slowFront) relay(socket net.PacketConn, route func(from net.Addr) (out net.PacketConn, to net.Addr)) {
 	for {
 		datagram := make([]byte, 1500)
 		n, from, err := socket.ReadFrom(datagram)
 		if err != nil {
 			return
 		}
-		to := office
-		if from.String() != province.String() {
-			office, to = from, province
-		}
-		if !f.dropsUDP.Load() {
-			time.AfterFunc(300*time.Millisecond, func() { _, _ = socket.WriteTo(datagram[:n], to) }) // It may be lost.
+		if out, to := route(from); !f.dropsUDP.Load() {
+			time.AfterFunc(300*time.Millisecond, func() { _, _ = out.WriteTo(datagram[:n], to) }) // It may be lost.
 		}
 	}
 }
