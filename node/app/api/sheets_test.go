@@ -93,6 +93,9 @@ func awkward(pack *schema.Pack, c *schema.Collection) fieldValues {
 				schema.Date: "2026-02-03", schema.Datetime: int64(1795401000123), schema.Integer: int64(-1200), schema.Bool: false,
 			}[f.Type]
 		}
+		if f.Name == "SoBan" { // The pack wants at least one copy.
+			values[f.Name] = int64(1200)
+		}
 	}
 	return values
 }

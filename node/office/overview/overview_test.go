@@ -96,6 +96,8 @@ func (o *office) value(f *schema.Field) any {
 		return nil
 	case f.Type == schema.Datetime:
 		return o.now.Load() + (10-o.chance.Int64N(20<<o.chance.IntN(4)))*12*hourMS - o.chance.Int64N(2)
+	case f.Name == "SoBan": // The pack wants at least one copy.
+		return 1 + o.chance.Int64N(1<<(1+o.chance.IntN(39)))
 	case f.Type == schema.Integer:
 		return o.chance.Int64N(1 << (1 + o.chance.IntN(39)))
 	case f.Type != schema.Text && f.Type != schema.Multiline && f.Type != schema.Code:
