@@ -5,10 +5,10 @@ import { AccentKey } from '../office/dossiers/suggest/AccentKey'
 import { BackgroundReader } from '../office/documents/pdftext/SearchableText'
 import { useNodeWords } from '../feature/network/level'
 import { useWords } from '../base/i18n'
+import { lazyComponent } from '../base/loading'
 import { NoticeBoard } from '../base/ui/alerts'
 import { useAlerts } from './Alerts'
 import { AllPlaces } from './AllPlaces'
-import { HelpDialog } from './HelpDialog'
 import { useIsLive } from '../base/api/isLive'
 import { useSupervises } from './menu'
 import { Nav } from './Nav'
@@ -20,6 +20,8 @@ import { TourBar } from './tour/TourBar'
 import { inboxPaths } from '../office/registers/inbox/paths'
 import { todayPaths } from '../office/dossiers/reception/today/paths'
 import { appTexts } from './texts'
+
+const HelpDialog = lazyComponent(() => import('./HelpDialog'), 'HelpDialog', { quiet: true })
 
 export function Shell() {
   const { t } = useWords(appTexts)
